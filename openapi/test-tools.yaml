@@ -919,7 +919,6 @@ paths:
               withATemplate:
                 value:
                   queues: "Resources: {Orders: {Type: AWS::SQS::Queue, Properties: {QueueName: !ImportValue orders}}}"
-                  fileName: template.yaml
                   parameters:
                     orders: orders-test
               refusedWithTypo:
@@ -1689,11 +1688,6 @@ components:
         queues:
           type: string
           description: "The text of a queue file, or of a CloudFormation or SAM template, in YAML or JSON"
-        fileName:
-          type: string
-          description: What error messages call that text
-          maxLength: 1000
-          minLength: 0
         files:
           type: array
           description: "More such files, up to 100. The templates among them are one application, and can import each other's exports. For a `cdk.out` directory, send its `manifest.json` and its stacks' templates"

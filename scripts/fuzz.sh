@@ -6,4 +6,4 @@ cd "$(dirname "$0")/.."
 
 mvn -q test-compile dependency:build-classpath -Dmdep.outputFile=target/fuzz-classpath -Dmdep.includeScope=test
 java -Xmx1g -cp "target/test-classes:target/classes:$(cat target/fuzz-classpath)" \
-  dev.polyqueue.api.openapi.RequestFuzzer "${1:-1000000}" "${@:2}"
+  dev.polyqueue.platform.openapi.RequestFuzzer "${1:-1000000}" "${@:2}"

@@ -1,5 +1,5 @@
 # What the OpenAPI document of the management API of MNS has besides what Springdoc reads from the controllers: see
-# api.openapi.Supplement. All actions are at the path /, and OpenAPI needs a path for each, so the paths include the
+# platform.openapi.Supplement. All actions are at the path /, and OpenAPI needs a path for each, so the paths include the
 # action.
 info:
   title: 'Polyqueue as Alibaba Cloud MNS: management API'

@@ -151,7 +151,6 @@ operations:
       withATemplate:
         value:
           queues: 'Resources: {Orders: {Type: AWS::SQS::Queue, Properties: {QueueName: !ImportValue orders}}}'
-          fileName: template.yaml
           parameters: {orders: orders-test}
       refusedWithTypo: {value: {queues: 'sqs: {queues: [{nane: orders}]}'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}

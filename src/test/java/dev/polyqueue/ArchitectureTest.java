@@ -82,14 +82,12 @@ class ArchitectureTest {
     private static final String SNS = "dev.polyqueue.api.aws.sns..";
     private static final String LAMBDA = "dev.polyqueue.api.aws.lambda..";
 
-    /** From the bottom up. A package belongs to the first layer that matches it. */
+    /** From the bottom up. */
     private static final List<String> LAYERS = List.of(
             "cache",
             "launcher",
             "engine",
             "platform",
-            "api.dispatch",
-            "api.openapi",
             "provisioning",
             "security",
             "api",
@@ -213,7 +211,7 @@ class ArchitectureTest {
                     "engine.time.AlarmScheduler",
                     "engine.testtools.ServerConsumers",
                     // Sending, receiving and deleting through the APIs
-                    "api.dispatch",
+                    "platform.dispatch",
                     "api.TopicAdminAdapter",
                     "api.aws.sqs.message",
                     "api.aws.sqs.batch",
@@ -406,11 +404,11 @@ class ArchitectureTest {
                                 "dev.polyqueue.security",
                                 "dev.polyqueue.security.keys..",
                                 "dev.polyqueue.provisioning..",
-                                "dev.polyqueue.api.openapi",
+                                "dev.polyqueue.platform.openapi",
                                 "dev.polyqueue.platform.push",
                                 "dev.polyqueue.platform.yaml..",
                                 "dev.polyqueue.api",
-                                "dev.polyqueue.api.dispatch",
+                                "dev.polyqueue.platform.dispatch",
                                 "dev.polyqueue.platform.http",
                                 "dev.polyqueue.platform.settings..")));
     }
@@ -461,7 +459,7 @@ class ArchitectureTest {
                     "api.oci.resource.DefinedTags",
                     "api.oci.resource.DeletedResourceFinder",
                     "admin.testtools.account.AccountProvisioner",
-                    "api.openapi.Supplement",
+                    "platform.openapi.Supplement",
                     // Streams with other syntax rules
                     "api.aws.filter.Element",
                     "api.aws.lambda.invoke.ErrorObject")))
@@ -487,7 +485,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule FEW_CLASSES_PARSE_XML_OR_USE_ANOTHER_JSON_LIBRARY = noClasses()
-            .that(not(listed("api.mns.xml.XmlReader", "admin.MessageBodies", "api.openapi")))
+            .that(not(listed("api.mns.xml.XmlReader", "admin.MessageBodies", "platform.openapi")))
             .should()
             .dependOnClassesThat(assignableTo(XMLInputFactory.class)
                     .or(resideInAnyPackage(

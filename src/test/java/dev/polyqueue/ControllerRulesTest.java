@@ -21,8 +21,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.security.ApiAuthenticator;
@@ -79,7 +79,7 @@ class ControllerRulesTest {
     static final ArchRule ONLY_THE_HANDLER_MAPPING_SELECTS_AN_OPERATION_BY_ITS_NAME = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.polyqueue.api.dispatch..", "dev.polyqueue.security..", "dev.polyqueue.admin.testtools..")
+                    "dev.polyqueue.platform.dispatch..", "dev.polyqueue.security..", "dev.polyqueue.admin.testtools..")
             .and(not(belongTo(assignableTo(ApiCall.class)
                     .or(assignableTo(ApiAuthenticator.class))
                     .or(annotatedWith(RestControllerAdvice.class)))))

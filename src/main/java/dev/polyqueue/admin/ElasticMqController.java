@@ -2,7 +2,7 @@ package dev.polyqueue.admin;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
-import dev.polyqueue.api.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Provider;

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin;
 
-import dev.polyqueue.api.openapi.OpenApiConfiguration;
+import dev.polyqueue.platform.openapi.OpenApiConfiguration;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.engine.queue.Api;
 import java.util.Map;
 import java.util.Set;

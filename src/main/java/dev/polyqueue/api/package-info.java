@@ -1,5 +1,7 @@
 /**
- * The interfaces through which the console and the test tools use an API. The APIs themselves are in the subpackages.
+ * The three providers' wire protocols: {@code aws} (SQS, with SNS and Lambda triggers), {@code oci} and {@code mns}.
+ *
+ * <p>This package itself holds the interfaces through which the console and the test tools use a provider.
  */
 @NullMarked
 package dev.polyqueue.api;

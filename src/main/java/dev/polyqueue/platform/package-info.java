@@ -1,4 +1,7 @@
-/** The infrastructure around the engine and the APIs: settings, database, web server, metrics, startup and shutdown. */
+/**
+ * The infrastructure around the engine and the APIs: settings, database, web server, request dispatch, OpenAPI
+ * documents, metrics, startup and shutdown.
+ */
 @NullMarked
 package dev.polyqueue.platform;
 

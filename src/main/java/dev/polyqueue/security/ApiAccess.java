@@ -1,7 +1,7 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiResponder;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiResponder;
 import dev.polyqueue.security.keys.Key;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

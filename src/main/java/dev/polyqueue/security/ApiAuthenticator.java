@@ -1,6 +1,6 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyRing;
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;

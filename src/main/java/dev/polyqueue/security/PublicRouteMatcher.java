@@ -4,7 +4,7 @@ import static org.springframework.http.HttpMethod.GET;
 import static org.springframework.http.HttpMethod.POST;
 import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
 
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.security.login.LoginPaths;
 import jakarta.servlet.http.HttpServletRequest;

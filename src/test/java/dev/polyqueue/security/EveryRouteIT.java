@@ -2,8 +2,8 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.RawRequest.Response;

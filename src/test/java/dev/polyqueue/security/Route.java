@@ -2,7 +2,7 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.api.mns.web.JsonApi;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.testing.TestServer;

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import java.util.Objects;

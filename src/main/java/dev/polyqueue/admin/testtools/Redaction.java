@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.api.dispatch.ControllerPool;
-import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.dispatch.ControllerPool;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.platform.AccountWarningLog;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws;
 
-import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;

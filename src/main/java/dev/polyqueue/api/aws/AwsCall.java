@@ -9,7 +9,7 @@ import dev.polyqueue.api.aws.protocol.QueryParameters;
 import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.RequestBodies;
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.auth.Signer;
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 
 /** A failed batch entry. */
 public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) implements ApiError {

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.Caller;

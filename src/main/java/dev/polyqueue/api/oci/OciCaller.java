@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci;
 
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.security.keys.Rights;
 

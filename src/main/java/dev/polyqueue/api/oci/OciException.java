@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.platform.http.ErrorMessages;
 
 /** An OCI Queue error, created by {@link OciErrors}. */

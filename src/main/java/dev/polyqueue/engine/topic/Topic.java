@@ -97,10 +97,6 @@ public record Topic(
         public TopicDefinition withTags(Map<String, String> newTags) {
             return new TopicDefinition(maximumMessageSize, retention, attributes, newTags, deduplicationScope);
         }
-
-        public TopicDefinition withAttributes(Map<String, String> newAttributes) {
-            return new TopicDefinition(maximumMessageSize, retention, newAttributes, tags, deduplicationScope);
-        }
     }
 
     /** The scope in which a deduplication ID of a FIFO topic is unique. */

@@ -48,11 +48,6 @@ public final class ApiResponse {
         return this;
     }
 
-    /** Copies the beginning of a buffer, which the caller can then use again. */
-    public ApiResponse body(byte[] buffer, int length) {
-        return body(Arrays.copyOf(buffer, length));
-    }
-
     byte[] bytes() {
         return body;
     }

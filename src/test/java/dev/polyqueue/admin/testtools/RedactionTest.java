@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.oci.OciErrors;
 import java.util.stream.Stream;

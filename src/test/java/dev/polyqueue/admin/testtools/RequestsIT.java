@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 class RequestsIT {
 
     @RegisterExtension
-    final LogCapture refusals = new LogCapture(Class.forName("dev.polyqueue.api.dispatch.RefusalLog"));
+    final LogCapture refusals = new LogCapture(Class.forName("dev.polyqueue.platform.dispatch.RefusalLog"));
 
     private final TestAccount account = TestAccount.shared();
 

@@ -94,7 +94,7 @@ class TemplatesIT {
 
     private Reply declare(String template, Map<String, String> parameters) {
         String body = JsonMapper.shared()
-                .writeValueAsString(Map.of("queues", template, "fileName", "template.yaml", "parameters", parameters));
+                .writeValueAsString(Map.of("files", List.of(Map.of("name", "template.yaml", "text", template)), "parameters", parameters));
         return tools.request("PUT", "accounts/" + tools.number, body);
     }
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.queue;
 
-import dev.polyqueue.api.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.provisioning.QueueFileWriter;

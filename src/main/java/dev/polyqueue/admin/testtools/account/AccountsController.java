@@ -102,16 +102,12 @@ class AccountsController {
 
     /**
      * @param queues the text of a queue file, or of a CloudFormation or SAM template, in YAML or JSON
-     * @param fileName what error messages call that text
      * @param files more such files, up to 100. The templates among them are one application, and can import each
      *     other's exports. For a {@code cdk.out} directory, send its {@code manifest.json} and its stacks' templates
      * @param parameters values for the templates' parameters and imports
      */
     record QueueDeclaration(
             @Nullable String queues,
-
-            @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable
-            String fileName,
 
             @Size(max = 100, message = "must not have more than {max} items") @Nullable
             List<@NotNull @Valid DeclaredFile> files,
@@ -392,7 +388,7 @@ class AccountsController {
         }
         List<Upload.File> files = new ArrayList<>();
         if (body.queues != null) {
-            files.add(new Upload.File(Objects.requireNonNullElse(body.fileName, Upload.UNNAMED), body.queues));
+            files.add(new Upload.File(Upload.UNNAMED, body.queues));
         }
         if (body.files != null) {
             body.files.forEach(file -> files.add(new Upload.File(file.name, file.text)));

@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.fault;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.error;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.platform.http.ErrorMessages;
 
 /** An error that is returned to the client. It has no stack trace, because it is a normal response and not a bug. */

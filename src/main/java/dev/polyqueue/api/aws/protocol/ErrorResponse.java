@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.protocol;
 
 import dev.polyqueue.api.aws.error.ErrorShape;
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 
 /** The body of an error, in any protocol. */
 public record ErrorResponse(ErrorShape shape, String message) implements ApiError {

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.account;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.error;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.platform.http.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.json;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;

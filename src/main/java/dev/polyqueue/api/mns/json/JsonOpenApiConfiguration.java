@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.json;
 
 import dev.polyqueue.api.mns.web.ErrorResponse;
 import dev.polyqueue.api.mns.web.JsonApi;
-import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import io.swagger.v3.core.converter.ModelConverters;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;

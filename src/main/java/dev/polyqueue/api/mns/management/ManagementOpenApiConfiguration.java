@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.management;
 
-import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import org.springdoc.core.models.GroupedOpenApi;
 import org.springdoc.core.providers.JavadocProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.management;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;

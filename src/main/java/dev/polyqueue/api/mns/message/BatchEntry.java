@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.message;
 
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.mns.error.MnsException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.queue;
 
-import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.api.dispatch.DirectCall;
-import dev.polyqueue.api.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
+import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.subscription;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.topic;
 
-import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.api.dispatch.DirectCall;
+import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;

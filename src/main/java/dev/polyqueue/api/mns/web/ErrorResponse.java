@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.dispatch.ApiArgumentResolver;
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.dispatch.ApiArgumentResolver;
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.api.mns.MnsCaller;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;

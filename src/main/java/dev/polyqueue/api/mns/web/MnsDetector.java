@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiDetector;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.push.MnsPushRequests;

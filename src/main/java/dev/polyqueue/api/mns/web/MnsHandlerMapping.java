@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.api.mns.xml.RootElement;
 import dev.polyqueue.api.mns.xml.XmlReader;
 import dev.polyqueue.engine.queue.Api;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.MnsCaller;
-import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import org.springdoc.core.models.GroupedOpenApi;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.message;
 
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.engine.message.Settled;
 import java.util.ArrayList;

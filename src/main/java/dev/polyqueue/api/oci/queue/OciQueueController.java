@@ -2,7 +2,7 @@ package dev.polyqueue.api.oci.queue;
 
 import static dev.polyqueue.api.oci.OciHttp.accepted;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;

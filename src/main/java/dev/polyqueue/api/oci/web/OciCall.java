@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.api.dispatch.ApiDetector;
+import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.resource.LifecycleState;

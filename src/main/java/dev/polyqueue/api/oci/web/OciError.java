@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 
 /** The body of every error (contract section 5.1). */
 record OciError(String code, String message) implements ApiError {}

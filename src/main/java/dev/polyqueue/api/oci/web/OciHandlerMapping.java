@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;

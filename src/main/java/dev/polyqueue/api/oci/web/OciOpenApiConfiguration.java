@@ -4,7 +4,7 @@ import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.validation.FilterExpression;
-import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import io.swagger.v3.oas.models.media.Schema;
 import java.math.BigDecimal;
 import java.util.stream.Collectors;

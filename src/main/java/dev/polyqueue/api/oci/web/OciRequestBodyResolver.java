@@ -1,8 +1,8 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.api.dispatch.ApiArgumentResolver;
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciJson;
 import dev.polyqueue.api.oci.validation.Violations;
 import dev.polyqueue.engine.queue.Api;

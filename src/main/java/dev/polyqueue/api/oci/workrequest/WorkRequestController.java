@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.workrequest;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.error.ErrorCode;
-import dev.polyqueue.api.openapi.ApiDocument;
-import dev.polyqueue.api.openapi.Document;
+import dev.polyqueue.platform.openapi.ApiDocument;
+import dev.polyqueue.platform.openapi.Document;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.lambda.management;
 
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import java.util.List;
 import org.springframework.http.HttpStatus;

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.lambda.web;
 
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.dispatch.ApiDetector;
-import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.platform.dispatch.ApiDetector;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.BodyFilter;
 import org.springframework.context.annotation.Bean;

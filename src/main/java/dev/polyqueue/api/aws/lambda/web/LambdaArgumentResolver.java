@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.lambda.web;
 
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.api.dispatch.ApiArgumentResolver;
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sns.publish;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import java.util.Objects;
 import java.util.concurrent.Callable;

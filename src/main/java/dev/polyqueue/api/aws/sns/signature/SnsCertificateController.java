@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sns.signature;
 
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;

@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.api.aws.auth.Signer;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 
 /**

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sns.subscription;
 
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 

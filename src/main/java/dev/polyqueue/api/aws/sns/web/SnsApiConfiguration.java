@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sns.web;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sns.SnsSettings;
-import dev.polyqueue.api.dispatch.ApiDetector;
+import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.engine.queue.Api;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.BatchResultErrorEntry;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.api.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

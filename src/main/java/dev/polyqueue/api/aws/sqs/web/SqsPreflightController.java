@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.web.Cors;
-import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;

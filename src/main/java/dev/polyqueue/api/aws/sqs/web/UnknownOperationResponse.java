@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sqs.web;
 
-import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.dispatch.ApiError;
 
 /**
  * The response to a request without an action: an empty XML element, even if the client accepts only JSON (contract

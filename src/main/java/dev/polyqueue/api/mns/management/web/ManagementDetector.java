@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.management.web;
 
-import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.api.dispatch.ApiDetector;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;

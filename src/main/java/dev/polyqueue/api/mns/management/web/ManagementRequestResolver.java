@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.management.web;
 
-import dev.polyqueue.api.dispatch.ApiArgumentResolver;
-import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,132 @@
+package dev.polyqueue.platform.dispatch;
+
+import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.platform.http.TreeBudget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.context.request.ServletWebRequest;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
+import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHandlerMethod;
+
+/**
+ * Extends Spring's adapter for controller methods, to pass the outcome of an API call to {@link ApiResponder}. It also
+ * runs the {@link Callable} that any controller returns in a {@link WorkerPool}. Spring's own executor for those cannot
+ * limit the wait for a thread apart from the time that a call takes.
+ */
+final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
+
+    private final List<ApiArgumentResolver> resolvers;
+    private final ApiResponder responder;
+    private final @Nullable FaultInjector faults;
+    private final Executor executor;
+    private final Function<HandlerMethod, WorkerPool> pools;
+
+    /**
+     * @param executor runs the calls that a fault has delayed
+     * @param pools finds the pool for a controller method
+     */
+    ApiHandlerAdapter(
+            List<ApiArgumentResolver> resolvers,
+            ApiResponder responder,
+            @Nullable FaultInjector faults,
+            Executor executor,
+            Function<HandlerMethod, WorkerPool> pools) {
+        this.resolvers = resolvers;
+        this.responder = responder;
+        this.faults = faults;
+        this.executor = executor;
+        this.pools = pools;
+    }
+
+    @Override
+    public void afterPropertiesSet() {
+        super.afterPropertiesSet();
+        List<HandlerMethodArgumentResolver> all = new ArrayList<>(resolvers);
+        all.addAll(Objects.requireNonNull(getArgumentResolvers()));
+        setArgumentResolvers(all);
+    }
+
+    @Override
+    protected ServletInvocableHandlerMethod createInvocableHandlerMethod(HandlerMethod method) {
+        TreeBudget.open();
+        return method.getBeanType().isAnnotationPresent(ApiController.class)
+                ? new ApiMethod(method)
+                : new PooledMethod(method);
+    }
+
+    /** Submits a returned {@link Callable}, so that the rest of Spring MVC sees a future. */
+    private class PooledMethod extends ServletInvocableHandlerMethod {
+
+        PooledMethod(HandlerMethod method) {
+            super(method);
+        }
+
+        @Override
+        protected @Nullable Object doInvoke(@Nullable Object... arguments) throws Exception {
+            Object result = super.doInvoke(arguments);
+            if (result instanceof DirectCall<?> direct) {
+                return CompletableFuture.completedFuture(direct.call());
+            }
+            return result instanceof Callable<?> call ? pools.apply(this).submit(TreeBudget.propagateTo(call)) : result;
+        }
+    }
+
+    /** Created for each request. */
+    private final class ApiMethod extends PooledMethod {
+
+        private @Nullable ApiCall call;
+
+        ApiMethod(HandlerMethod method) {
+            super(method);
+        }
+
+        @Override
+        public void invokeAndHandle(
+                ServletWebRequest request, ModelAndViewContainer container, @Nullable Object... provided) {
+            ApiCall current = ApiCall.of(request);
+            call = current;
+            container.setRequestHandled(true);
+            try {
+                responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
+            } catch (Exception | Error failure) {
+                if (faults != null) {
+                    // Looks up the queue for the journal now, because other threads must not block for it
+                    current.queueName();
+                }
+                responder.fail(current, failure);
+            }
+        }
+
+        /** Called with arguments that are resolved and valid, so a delayed call no longer needs the servlet request. */
+        @Override
+        protected Object doInvoke(@Nullable Object... arguments) {
+            return faults == null
+                    ? invokeMethod(arguments)
+                    : faults.run(Objects.requireNonNull(call), executor, () -> invokeMethod(arguments));
+        }
+
+        private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {
+            try {
+                return future(super.doInvoke(arguments));
+            } catch (Exception failure) {
+                return CompletableFuture.failedFuture(failure);
+            }
+        }
+    }
+
+    private static CompletableFuture<?> future(@Nullable Object result) {
+        return result instanceof CompletionStage<?> stage
+                ? stage.toCompletableFuture()
+                : CompletableFuture.completedFuture(result);
+    }
+}

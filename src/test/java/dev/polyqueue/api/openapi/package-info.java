@@ -1,5 +1,0 @@
-/** Tests that the OpenAPI documents match the server and that Swagger UI shows them. */
-@NullMarked
-package dev.polyqueue.api.openapi;
-
-import org.jspecify.annotations.NullMarked;

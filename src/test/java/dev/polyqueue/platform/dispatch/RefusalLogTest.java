@@ -1,0 +1,45 @@
+package dev.polyqueue.platform.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.polyqueue.testing.LogCapture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Runs alone, because servers of other tests in this process write to the same log. */
+@Isolated
+class RefusalLogTest {
+
+    @RegisterExtension
+    final LogCapture log = new LogCapture(RefusalLog.class);
+
+    private long now = TimeUnit.HOURS.toNanos(1);
+    private final RefusalLog refusals = new RefusalLog("sqs", () -> now);
+
+    @Test
+    void refusedRequestsAreLoggedOnceAMinuteWithTheirCountAndTheLatestReason() {
+        for (int i = 0; i < 61; i++) {
+            refusals.refused("SendMessage", "10.0.0." + i, "The signature does not match.\nThe string to sign is ...");
+            now += TimeUnit.SECONDS.toNanos(1);
+        }
+
+        assertThat(log.events())
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly(
+                        "Rejected a request from 10.0.0.0 to sqs (action SendMessage): The signature does not match.",
+                        "Rejected a request from 10.0.0.60 to sqs (action SendMessage): The signature does not match."
+                                + " (and 59 more since this was last logged)");
+    }
+
+    @Test
+    void longReasonsAreCutAndControlCharactersReplaced() {
+        refusals.refused("unknown", "10.0.0.1", "\u001b[2J" + "x".repeat(50_000));
+
+        assertThat(log.events().get(0).getFormattedMessage())
+                .hasSizeLessThan(400)
+                .contains(": ?[2Jxxx");
+    }
+}
