@@ -144,7 +144,9 @@ final class Polyqueue implements Contender {
         return deployment.startJava(
                 port -> {
                     List<String> arguments = new ArrayList<>();
-                    Stream.of(options).filter(option -> !option.startsWith("--")).forEach(arguments::add);
+                    Stream.of(options)
+                            .filter(option -> !option.startsWith("--"))
+                            .forEach(arguments::add);
                     arguments.addAll(List.of(
                             "-jar",
                             jar.toString(),

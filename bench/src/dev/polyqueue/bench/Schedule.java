@@ -67,8 +67,7 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
             for (Contender contender : contenders.keySet()) {
                 if (contender.runs(next)) {
                     Deployment deployment = contenders.get(contender);
-                    entries.add(
-                            new Entry(next, contender, deployment, contender.workload(next, deployment)));
+                    entries.add(new Entry(next, contender, deployment, contender.workload(next, deployment)));
                 }
             }
         }

@@ -83,15 +83,8 @@ class ArchitectureTest {
     private static final String LAMBDA = "dev.polyqueue.api.aws.lambda..";
 
     /** From the bottom up. */
-    private static final List<String> LAYERS = List.of(
-            "cache",
-            "launcher",
-            "engine",
-            "platform",
-            "provisioning",
-            "security",
-            "api",
-            "admin");
+    private static final List<String> LAYERS =
+            List.of("cache", "launcher", "engine", "platform", "provisioning", "security", "api", "admin");
 
     @ArchTest
     static final ArchRule NO_DEPENDENCY_POINTS_UPWARDS = classes()

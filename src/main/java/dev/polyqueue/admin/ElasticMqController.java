@@ -2,12 +2,12 @@ package dev.polyqueue.admin;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;

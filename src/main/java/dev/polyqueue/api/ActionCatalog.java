@@ -1,7 +1,7 @@
 package dev.polyqueue.api;
 
-import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiError;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -4,8 +4,8 @@ import static org.springframework.http.HttpMethod.GET;
 import static org.springframework.http.HttpMethod.POST;
 import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.security.login.LoginPaths;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.testing.PathSpellings;
 import dev.polyqueue.testing.Slow;

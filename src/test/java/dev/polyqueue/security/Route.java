@@ -2,9 +2,9 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.api.mns.web.JsonApi;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;

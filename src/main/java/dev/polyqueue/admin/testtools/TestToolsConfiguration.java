@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.dispatch.ControllerPool;
-import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.PoolThreadFactory;
+import dev.polyqueue.platform.dispatch.ControllerPool;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.springdoc.core.models.GroupedOpenApi;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws;
 
-import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.Collections;

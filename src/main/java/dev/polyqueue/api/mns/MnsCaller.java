@@ -1,13 +1,13 @@
 package dev.polyqueue.api.mns;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 
 /** The caller of an MNS request. Controller methods take it as an argument. */

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci;
 
-import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.engine.message.Caller;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 
 /** The caller of an OCI Queue request. Controller methods take it as an argument. */

@@ -1,12 +1,12 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.transaction.Outage;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;

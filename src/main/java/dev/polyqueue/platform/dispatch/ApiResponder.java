@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.dispatch;
 
-import dev.polyqueue.platform.dispatch.ClaimedMessages.Outcome;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ClaimedMessages.Outcome;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.tracing.ObservedRequest;
 import java.util.EnumMap;

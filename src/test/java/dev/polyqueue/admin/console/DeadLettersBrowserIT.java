@@ -84,7 +84,8 @@ class DeadLettersBrowserIT {
                 .messages()
                 .get(0)
                 .receiptHandle();
-        client.sqs.changeMessageVisibility(request -> request.queueUrl(queue).receiptHandle(handle).visibilityTimeout(60));
+        client.sqs.changeMessageVisibility(
+                request -> request.queueUrl(queue).receiptHandle(handle).visibilityTimeout(60));
         client.sendJson("POST", "/_polyqueue/clock/advance?account=" + client.account, "{\"by\":\"61s\"}");
         client.sqs.receiveMessage(request -> request.queueUrl(queue));
 

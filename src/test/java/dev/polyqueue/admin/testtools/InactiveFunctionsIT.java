@@ -190,7 +190,8 @@ class InactiveFunctionsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"!Ref Orders", "!Ref Payments", "!GetAtt Payments.QueueName", "!Ref CheckedOut", "!Ref Tips"})
+    @ValueSource(
+            strings = {"!Ref Orders", "!Ref Payments", "!GetAtt Payments.QueueName", "!Ref CheckedOut", "!Ref Tips"})
     void aCheckForNoneWarnsOfAFunctionAnywhereEarlierInTheChain(String variable) {
         startChain(variable, "Payment", "Billing");
 

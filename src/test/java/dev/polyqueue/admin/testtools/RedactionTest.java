@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.platform.dispatch.ApiError;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -94,7 +94,8 @@ class TemplatesIT {
 
     private Reply declare(String template, Map<String, String> parameters) {
         String body = JsonMapper.shared()
-                .writeValueAsString(Map.of("files", List.of(Map.of("name", "template.yaml", "text", template)), "parameters", parameters));
+                .writeValueAsString(Map.of(
+                        "files", List.of(Map.of("name", "template.yaml", "text", template)), "parameters", parameters));
         return tools.request("PUT", "accounts/" + tools.number, body);
     }
 
@@ -206,7 +207,10 @@ class TemplatesIT {
 
         assertThat(attached.at("/functionName").asString()).isEqualTo("orders-test");
         assertThat(attached.at("/timeoutSeconds").asInt()).isOne();
-        assertThat(ok(tools.get("functions/orders-test/environment")).at("/variables").has("QUEUE_URL")).isTrue();
+        assertThat(ok(tools.get("functions/orders-test/environment"))
+                        .at("/variables")
+                        .has("QUEUE_URL"))
+                .isTrue();
         tools.send("orders-test", "an order");
         expect("queue=Orders&type=deleted");
     }
@@ -216,7 +220,8 @@ class TemplatesIT {
     void aQueuesOtherNamesAndAQueueThatDoesNotTriggerItsNamesakeMeanTheQueue(String function, String name) {
         load(SAM.replace("FunctionName: !Sub 'orders-${Stage}'", "FunctionName: " + function));
 
-        assertThat(attach(name.formatted(tools.number)).at("/functionName").asString()).isNotEqualTo(function);
+        assertThat(attach(name.formatted(tools.number)).at("/functionName").asString())
+                .isNotEqualTo(function);
     }
 
     @Test

@@ -293,7 +293,8 @@ class UnmatchedMessagesIT {
                 "queue=mails&exactly=0"
             })
     void aSkipThatACheckAskedForGetsNoWarning(String check) {
-        String checked = check.contains("expenses") ? "expenses" : check.matches(".*(news|mails).*") ? "news" : "orders";
+        String checked =
+                check.contains("expenses") ? "expenses" : check.matches(".*(news|mails).*") ? "news" : "orders";
         loseAMessageInEachProvider();
 
         pass(check);

@@ -132,7 +132,8 @@ class EventChecker {
         }
 
         Found pass() {
-            if (expected.count() > 0 && (filter.selectsOnly(EventType.SKIPPED) || filter.selectsOnly(EventType.DROPPED))) {
+            if (expected.count() > 0
+                    && (filter.selectsOnly(EventType.SKIPPED) || filter.selectsOnly(EventType.DROPPED))) {
                 selected.forEach(unmatched::markIntended);
             }
             return new Found(List.copyOf(selected), cursor.position());

@@ -102,7 +102,9 @@ final class EventExplanation {
     List<MessageEvent> keptOutByFilters(List<MessageEvent> all) {
         List<MessageEvent> keptOut = all.stream()
                 .filter(event -> UnmatchedMessageFinder.isUnmatched(event) && filter.selectsMessage(event))
-                .filter(event -> event.source() instanceof InQueue in ? groupSkip(event, in).isPresent() : concerns(event.source()))
+                .filter(event -> event.source() instanceof InQueue in
+                        ? groupSkip(event, in).isPresent()
+                        : concerns(event.source()))
                 .collect(Collectors.toCollection(ArrayList::new));
         keptOut.removeAll(describer.nearFilterMisses(keptOut.stream()).toList());
         return keptOut;

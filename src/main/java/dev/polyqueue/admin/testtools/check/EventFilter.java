@@ -184,7 +184,9 @@ final class EventFilter {
 
     /** Whether it counts a type of event that a message has if it passes the filters and is processed. */
     boolean selectsDeliveries() {
-        return types.isEmpty() || Stream.of(EventType.PUSHED, EventType.SENT, EventType.RECEIVED, EventType.DELETED).anyMatch(types::contains);
+        return types.isEmpty()
+                || Stream.of(EventType.PUSHED, EventType.SENT, EventType.RECEIVED, EventType.DELETED)
+                        .anyMatch(types::contains);
     }
 
     boolean namesType(EventType type) {

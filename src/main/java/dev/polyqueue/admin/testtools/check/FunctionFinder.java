@@ -57,12 +57,15 @@ final class FunctionFinder {
         LogicalIds ids = sources.logicalIds(accounts);
         Optional<TemplateResource> declared = ids.find(name, Kind.FUNCTION);
         SourceFilter asQueue = SourceFilter.ofQueue(name, null, region);
-        boolean isNamedLikeItsQueue = ids.of(Kind.FUNCTION).anyMatch(each -> each.name().equals(name))
+        boolean isNamedLikeItsQueue = ids.of(Kind.FUNCTION)
+                        .anyMatch(each -> each.name().equals(name))
                 && registry.current().mappings().stream()
                         .filter(mapping -> accounts.contains(mapping.queue().account()))
                         .filter(mapping -> mapping.function().name().equals(name))
                         .anyMatch(mapping -> mapping.queue().name().equals(ids.nameOf(name, Kind.QUEUE)));
-        if (declared.isEmpty() && !isNamedLikeItsQueue && !sources.find(accounts, asQueue).isEmpty()) {
+        if (declared.isEmpty()
+                && !isNamedLikeItsQueue
+                && !sources.find(accounts, asQueue).isEmpty()) {
             return null;
         }
         String functionName = ids.nameOf(name, Kind.FUNCTION);

@@ -101,7 +101,8 @@ final class InactiveFunctionDetector {
     /** Walks upstream from the check, nearest function first. Each is visited once, so a cycle ends. */
     private List<String> describeChain(Set<String> accounts, SourceFilter checked, List<Inactive> inactive) {
         List<Topic> topics = finder.topics(accounts);
-        List<TemplateResource> unvisited = new ArrayList<>(finder.logicalIds(accounts).of(Kind.FUNCTION).toList());
+        List<TemplateResource> unvisited =
+                new ArrayList<>(finder.logicalIds(accounts).of(Kind.FUNCTION).toList());
         Deque<Step> steps = new ArrayDeque<>(List.of(new Step(destinations(accounts, checked, topics), Map.of())));
         List<String> lines = new ArrayList<>();
         for (Step step = steps.poll(); step != null; step = steps.poll()) {
@@ -199,7 +200,7 @@ final class InactiveFunctionDetector {
     /** Like {@link #destinations}, for what triggers a function. */
     private Set<String> inputs(Set<String> accounts, String function, List<Topic> topics) {
         Set<QueueKey> queues = functions.current().mappings().stream()
-.filter(mapping -> accounts.contains(mapping.queue().account()))
+                .filter(mapping -> accounts.contains(mapping.queue().account()))
                 .filter(mapping -> mapping.function().name().equals(function))
                 .map(EventSourceMapping::queue)
                 .collect(Collectors.toSet());
@@ -218,7 +219,8 @@ final class InactiveFunctionDetector {
             destinations.add("/" + queue.account() + "/" + queue.name());
         }
         for (Topic topic : topics) {
-            if (wanted.test(topic) || topic.subscriptions().stream().map(topic::queueOf).anyMatch(queues::contains)) {
+            if (wanted.test(topic)
+                    || topic.subscriptions().stream().map(topic::queueOf).anyMatch(queues::contains)) {
                 destinations.add(topic.key().name());
                 destinations.add(TopicArn.of(topic.key()).toString());
             }

@@ -47,7 +47,9 @@ final class UnmatchedMessageFinder {
 
     /** Returns one example since the last reset for each queue and topic: the first near miss, or else the first. */
     List<MessageEvent> examples(Set<String> accounts) {
-        return bySource(history.sinceReset(accounts).stream()).map(this::example).toList();
+        return bySource(history.sinceReset(accounts).stream())
+                .map(this::example)
+                .toList();
     }
 
     /** Returns one warning for each queue and topic, with the number of its messages and an example. */

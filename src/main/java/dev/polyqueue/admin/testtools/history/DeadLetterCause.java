@@ -80,10 +80,13 @@ public record DeadLetterCause(Kind kind, String explanation) {
         String received = "It was received " + FailureTexts.count(copy.receives(), "time");
         MessageEvent change = copy.change();
         if (change == null) {
-            return new DeadLetterCause(Kind.NO_RESPONSE, received + ", and no consumer deleted it. Check the handler's log.");
+            return new DeadLetterCause(
+                    Kind.NO_RESPONSE, received + ", and no consumer deleted it. Check the handler's log.");
         }
         long seconds = Math.round((change.visibleAt() - change.time()) / 1000.0);
-        return new DeadLetterCause(change.type() == EventType.RELEASED ? Kind.RELEASED : Kind.TIMEOUT_CHANGED, received + ". A consumer changed the timeout to " + seconds + " s, and never deleted it.");
+        return new DeadLetterCause(
+                change.type() == EventType.RELEASED ? Kind.RELEASED : Kind.TIMEOUT_CHANGED,
+                received + ". A consumer changed the timeout to " + seconds + " s, and never deleted it.");
     }
 
     private static DeadLetterCause quoting(Kind kind, MessageEvent event) {

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.account;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.springframework.http.HttpStatus;

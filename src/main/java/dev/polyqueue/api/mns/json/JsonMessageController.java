@@ -1,6 +1,5 @@
 package dev.polyqueue.api.mns.json;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
@@ -11,6 +10,7 @@ import dev.polyqueue.api.mns.web.JsonApi;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.mns.json;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.topic.MnsTopicService;
 import dev.polyqueue.api.mns.web.JsonApi;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.management;
 
-import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.mns.management;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.message;
 
-import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.mns.message;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.xml.RootElement;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;

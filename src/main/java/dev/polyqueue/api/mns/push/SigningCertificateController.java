@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.push;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;
 import io.swagger.v3.oas.annotations.tags.Tag;

@@ -1,14 +1,14 @@
 package dev.polyqueue.api.mns.queue;
 
-import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
+import dev.polyqueue.platform.dispatch.ReadsManyQueues;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;

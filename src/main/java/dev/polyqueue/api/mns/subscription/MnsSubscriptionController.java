@@ -1,6 +1,5 @@
 package dev.polyqueue.api.mns.subscription;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
@@ -8,6 +7,7 @@ import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.Range;

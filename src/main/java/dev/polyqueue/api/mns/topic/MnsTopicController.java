@@ -1,13 +1,13 @@
 package dev.polyqueue.api.mns.topic;
 
-import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.DirectCall;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;

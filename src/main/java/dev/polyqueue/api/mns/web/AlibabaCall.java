@@ -1,6 +1,5 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
@@ -8,6 +7,7 @@ import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.security.keys.Key;

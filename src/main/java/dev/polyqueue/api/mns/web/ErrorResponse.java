@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.platform.dispatch.ApiError;
 import dev.polyqueue.api.mns.xml.XmlRoot;
+import dev.polyqueue.platform.dispatch.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Api;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.support.WebDataBinderFactory;

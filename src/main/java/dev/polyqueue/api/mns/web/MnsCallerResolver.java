@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
 import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.api.mns.MnsCaller;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.stereotype.Component;

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.push.MnsPushRequests;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.api.mns.xml.RootElement;
 import dev.polyqueue.api.mns.xml.XmlReader;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
 import dev.polyqueue.platform.http.JsonBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;

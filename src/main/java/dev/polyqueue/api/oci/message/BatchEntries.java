@@ -1,8 +1,8 @@
 package dev.polyqueue.api.oci.message;
 
-import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

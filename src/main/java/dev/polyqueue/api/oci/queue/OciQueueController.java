@@ -2,7 +2,6 @@ package dev.polyqueue.api.oci.queue;
 
 import static dev.polyqueue.api.oci.OciHttp.accepted;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;
@@ -16,6 +15,7 @@ import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.CodePointLength;

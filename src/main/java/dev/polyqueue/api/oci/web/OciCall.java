@@ -1,7 +1,5 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
@@ -15,6 +13,8 @@ import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.http.CallerAddress;

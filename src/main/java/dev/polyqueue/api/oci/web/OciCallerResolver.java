@@ -1,8 +1,8 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
 import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.api.oci.OciCaller;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.stereotype.Component;

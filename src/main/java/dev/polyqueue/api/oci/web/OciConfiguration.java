@@ -1,12 +1,12 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.api.oci.resource.SortBy;
 import dev.polyqueue.api.oci.resource.SortOrder;
+import dev.polyqueue.platform.dispatch.ApiDetector;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

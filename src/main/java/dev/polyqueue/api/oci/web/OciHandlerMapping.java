@@ -1,8 +1,8 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
-import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

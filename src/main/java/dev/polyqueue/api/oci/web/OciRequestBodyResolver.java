@@ -1,11 +1,11 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
-import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciJson;
 import dev.polyqueue.api.oci.validation.Violations;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import dev.polyqueue.platform.dispatch.ApiController;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.oci.workrequest;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;

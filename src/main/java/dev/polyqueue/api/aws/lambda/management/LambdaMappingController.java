@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.lambda.management;
 
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.lambda.web;
 
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiDetector;
 import dev.polyqueue.platform.dispatch.ApiHandlerMapping;
-import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.BodyFilter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.lambda.web;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Api;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package dev.polyqueue.api.aws.sns.publish;
 
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns.signature;
 
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;
 import org.springframework.web.bind.annotation.GetMapping;

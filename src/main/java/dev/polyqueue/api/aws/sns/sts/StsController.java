@@ -4,8 +4,8 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.api.aws.auth.Signer;
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 
 /**
  * Tells callers who they are. Its requests are signed for {@code sts}.

@@ -2,9 +2,9 @@ package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
 

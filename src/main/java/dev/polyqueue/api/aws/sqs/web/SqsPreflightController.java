@@ -2,8 +2,8 @@ package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.web.Cors;
-import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.dispatch.ApiController;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;

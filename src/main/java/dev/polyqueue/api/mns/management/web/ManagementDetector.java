@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.management.web;
 
+import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.ApiDetector;
-import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.management.web;
 
+import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.platform.dispatch.ApiArgumentResolver;
 import dev.polyqueue.platform.dispatch.ApiCall;
-import dev.polyqueue.api.mns.xml.RequestReader;
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
