@@ -1,6 +1,6 @@
 # What the OpenAPI document of the management API of MNS has besides what Springdoc reads from the controllers: see
-# platform.openapi.Supplement. All actions are at the path /, and OpenAPI needs a path for each, so the paths include the
-# action.
+# platform.openapi.Supplement. All actions are at the path /, and OpenAPI needs a path for each, so the paths include
+# the action.
 info:
   title: 'Polyqueue as Alibaba Cloud MNS: management API'
   version: '2022-01-19'

@@ -1,4 +1,4 @@
-# What the OpenAPI document of MNS has besides what Springdoc reads from the controllers: see platform.openapi.Supplement.
+# What MNS's OpenAPI document has besides what Springdoc reads from the controllers: see platform.openapi.Supplement.
 # Several operations share a path and method, and differ only in a parameter or in the root element of the body. OpenAPI
 # does not allow that, so all but the simplest of them have this difference appended to the name of a path variable,
 # where it changes only the name, or to a path without variables. `x-status` is the status that an example returns if
