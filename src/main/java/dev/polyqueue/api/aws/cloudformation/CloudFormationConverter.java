@@ -7,7 +7,6 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.CdkManifest;
 import dev.polyqueue.provisioning.TemplateConverter;
-import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -8,12 +8,14 @@ import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +32,10 @@ record Conversion(Application application, Exports exports, Findings findings) {
         templates.forEach(template -> exports.addAll(template, findings));
         OtherStacks otherStacks = new OtherStacks(exports, translation, findings);
         PropertyReader properties = new PropertyReader(findings);
-        Functions functions = new Functions(application, properties, otherStacks, findings);
+        List<Resource> deployed = application.ofType(Resource.FUNCTION, Resource.SAM_FUNCTION).stream()
+                .filter(Resource::mayExist)
+                .toList();
+        Functions functions = new Functions(Functions.index(deployed, findings), properties, otherStacks, findings);
 
         List<Part> parts = new QueuesAndTopics(properties, otherStacks, functions, findings).read(application);
         Set<Key> taken = parts.stream().map(Part::key).collect(Collectors.toSet());
@@ -38,8 +43,10 @@ record Conversion(Application application, Exports exports, Findings findings) {
         parts.addAll(findings.reportEach(mappings, mapping -> functions.trigger(mapping, taken)));
         Set<Key> created = parts.stream().map(Part::key).collect(Collectors.toSet());
         parts.addAll(findings.reportEach(templates, new Policies(created, findings)::read));
-        Value queueFile = new QueueFileWriter(parts, translation, findings).write(file);
-        List<TemplateResource> resources = new ArrayList<>(functions.resources(translation.ofVariables(parts)));
+        Value queueFile = new QueueFileWriter(translation, findings).write(file, parts);
+        List<TemplateResource> resources = new ArrayList<>();
+        UnaryOperator<String> translate = translation.ofVariables(parts);
+        deployed.forEach(function -> resources.add(Functions.toResource(function, translate)));
         Part.only(Part.Declared.class, parts).forEach(each -> resources.add(each.toResource()));
 
         Set<Resource> loaded = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -69,19 +76,20 @@ record Conversion(Application application, Exports exports, Findings findings) {
 
     /** Says what the queue file has, such as {@code 2 queues, 1 topic}. */
     private static String contents(Set<Key> created, List<Part> parts) {
+        List<Key> children = Part.only(Part.Child.class, parts).map(Part::key).toList();
         List<String> counts = Stream.of(
-                        count(created.stream().filter(key -> key.kind() == Kind.QUEUE), "queue"),
-                        count(created.stream().filter(key -> key.kind() == Kind.TOPIC), "topic"),
-                        count(Part.only(Part.Subscription.class, parts), "subscription"),
-                        count(created.stream().filter(key -> key.kind() == Kind.FUNCTION), "function"),
-                        count(Part.only(Part.Trigger.class, parts), "trigger"))
+                        count(created, Kind.QUEUE, "queue"),
+                        count(created, Kind.TOPIC, "topic"),
+                        count(children, Kind.TOPIC, "subscription"),
+                        count(created, Kind.FUNCTION, "function"),
+                        count(children, Kind.FUNCTION, "trigger"))
                 .filter(text -> !text.startsWith("0 "))
                 .toList();
         return counts.isEmpty() ? "no queues or topics" : String.join(", ", counts);
     }
 
-    private static String count(Stream<?> items, String noun) {
-        long number = items.count();
+    private static String count(Collection<Key> keys, Kind kind, String noun) {
+        long number = keys.stream().filter(key -> key.kind() == kind).count();
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Converts functions, their environments and their triggers. */
-final class Functions {
+record Functions(Map<String, Resource> byName, PropertyReader properties, OtherStacks otherStacks, Findings findings) {
 
     private static final List<String> MAPPING_PROPERTIES = words("""
             EventSourceArn FunctionName Tags KmsKeyArn BatchSize Enabled FilterCriteria FunctionResponseTypes
@@ -30,24 +30,17 @@ final class Functions {
 
     private static final int DEFAULT_TIMEOUT_SECONDS = 3;
 
-    private final List<Resource> all;
-    private final Map<String, Resource> byName = new HashMap<>();
-    private final PropertyReader properties;
-    private final OtherStacks otherStacks;
-    private final Findings findings;
-
-    Functions(Application application, PropertyReader properties, OtherStacks otherStacks, Findings findings) {
-        this.all = application.ofType(Resource.FUNCTION, Resource.SAM_FUNCTION);
-        this.properties = properties;
-        this.otherStacks = otherStacks;
-        this.findings = findings;
-        all.stream().filter(Resource::mayExist).forEach(function -> {
+    /** Also reports the names that are used twice. */
+    static Map<String, Resource> index(List<Resource> functions, Findings findings) {
+        Map<String, Resource> byName = new HashMap<>();
+        for (Resource function : functions) {
             String name = name(function);
             Resource first = byName.put(name, function);
             if (first != null && function.mustExist() && first.mustExist()) {
                 findings.error(function.location(), "the name " + name + " is already used at " + first.location());
             }
-        });
+        }
+        return byName;
     }
 
     /** Never fails, because a test may not need this function. */
@@ -70,8 +63,8 @@ final class Functions {
         Needed consumer = consumer(function).orElse(needed(function, mapping, Map.of("endpoint", "")));
         String timeout = Value.text(consumer.settings().at("Timeout"));
         int seconds = timeout.matches("[0-9]{1,3}") ? Integer.parseInt(timeout) : 0;
-        Value entry = Value.of(mapping.location(), keys);
-        return List.of(queue, consumer, new Part.Trigger(function, mapping, entry, arn, queue.key(), seconds));
+        Part trigger = new Part.Child(function, mapping, Value.of(mapping.location(), keys));
+        return List.of(queue, consumer, trigger, new Part.Consumed(queue.key(), mapping, arn, seconds));
     }
 
     private void warnOfAnotherRegion(Resource mapping, Value queueArn) {
@@ -114,23 +107,10 @@ final class Functions {
         return timeout != null ? timeout : Value.of(function.location(), DEFAULT_TIMEOUT_SECONDS);
     }
 
-    /** The functions with their environments. Never fails, because a test may not need all variables. */
-    List<TemplateResource> resources(UnaryOperator<String> translate) {
-        return all.stream()
-                .filter(Resource::mayExist)
-                .map(function -> resource(function, new Variables(function, translate)))
-                .toList();
-    }
-
-    private static TemplateResource resource(Resource function, Variables variables) {
+    /** A function with its environment. Never fails, because a test may not need all variables. */
+    static TemplateResource toResource(Resource function, UnaryOperator<String> translate) {
         String timeout = attempt(() -> Value.text(timeout(function))).orElse("");
-        return new TemplateResource(
-                Kind.FUNCTION,
-                function.stack(),
-                function.id(),
-                name(function),
-                variables.resolved(),
-                variables.unresolved(),
-                timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : DEFAULT_TIMEOUT_SECONDS);
+        int seconds = timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : DEFAULT_TIMEOUT_SECONDS;
+        return new Variables(function, translate).toResource(function.id(), name(function), seconds);
     }
 }

@@ -20,17 +20,18 @@ sealed interface Part {
 
     record Declared(Key key, Resource source, Value settings) implements Part {
         TemplateResource toResource() {
-            return new TemplateResource(key.kind(), source.stack(), source.id(), key.name());
+            return new TemplateResource(key.kind(), source.template().stack(), source.id(), key.name());
         }
     }
 
     /** Is created with these settings and this warning, if any, unless it is declared. */
     record Needed(Key key, Resource source, Value settings, String warning) implements Part {}
 
-    record Subscription(Key key, Resource source, Value entry) implements Part {}
+    /** A topic's subscription, or a function's trigger. */
+    record Child(Key key, Resource source, Value entry) implements Part {}
 
-    /** @param queue the queue with that ARN, or its stand-in */
-    record Trigger(Key key, Resource source, Value entry, Arn arn, Key queue, int timeoutSeconds) implements Part {}
+    /** Says that a function reads this queue, which has that ARN or stands in for it. */
+    record Consumed(Key key, Resource source, Arn arn, int timeoutSeconds) implements Part {}
 
     /** @param document null if it was skipped */
     record Policy(Key key, Resource source, @Nullable Value document) implements Part {}

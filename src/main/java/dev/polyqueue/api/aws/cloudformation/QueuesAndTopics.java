@@ -131,7 +131,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
                 functions.consumer(Functions.keyOf(owner, address)).ifPresent(parts::add);
             }
         }
-        parts.add(new Part.Subscription(topic, owner, Value.of(location, keys)));
+        parts.add(new Part.Child(topic, owner, Value.of(location, keys)));
         return parts;
     }
 }

@@ -124,8 +124,4 @@ record Resource(Template template, String id, String type, Location location, Va
     Deployment deployment() {
         return template.deployment();
     }
-
-    String stack() {
-        return template.stack();
-    }
 }

@@ -78,10 +78,10 @@ final class Translation {
     /** Like {@link #ofAddresses}, but a variable that is the ARN or URL of a trigger's queue gets its stand-in's. */
     UnaryOperator<String> ofVariables(List<Part> parts) {
         Map<String, String> standIns = new HashMap<>();
-        Part.only(Part.Trigger.class, parts).forEach(trigger -> {
-            Arn real = trigger.arn();
+        Part.only(Part.Consumed.class, parts).forEach(queue -> {
+            Arn real = queue.arn();
             if (!isLocalAccount(real.account())) {
-                String name = trigger.queue().name();
+                String name = queue.key().name();
                 String url = new Deployment(real.account(), real.region()).queueUrlPrefix() + "/" + real.resource();
                 standIns.put(url, new Deployment(account, region).queueUrlPrefix() + "/" + name);
                 standIns.put(real.toString(), arn("sqs", name));

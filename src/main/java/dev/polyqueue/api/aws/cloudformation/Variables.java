@@ -5,8 +5,8 @@ import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.TemplateResource.Unresolved;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,12 +30,8 @@ final class Variables {
         resolved.replaceAll((name, text) -> translate.apply(text));
     }
 
-    Map<String, String> resolved() {
-        return Collections.unmodifiableMap(resolved);
-    }
-
-    Map<String, Unresolved> unresolved() {
-        return Collections.unmodifiableMap(unresolved);
+    TemplateResource toResource(String id, String name, int timeoutSeconds) {
+        return new TemplateResource(Kind.FUNCTION, template.stack(), id, name, resolved, unresolved, timeoutSeconds);
     }
 
     /** Reads an {@code Environment} property. Its variables replace those that were read before. */
