@@ -433,6 +433,25 @@ class TemplatesIT {
     }
 
     @Test
+    void aTriggerThatSpellsOutItsOwnAccountReadsTheDeclaredQueueOnceThatAccountIsSupplied() {
+        String template = """
+                Resources:
+                  Own: {Type: AWS::SQS::Queue, Properties: {QueueName: q}}
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {E: {Type: SQS, Properties: {Queue: 'arn:aws:sqs:us-east-1:111122223333:q'}}}}
+                """;
+        assertThat(ok(declare(template, Map.of("AWS::AccountId", "111122223333")))
+                        .at("/warnings"))
+                .isEmpty();
+        attach("F");
+
+        tools.send("q", "an order");
+
+        assertThat(handler.awaitInvocations(1).get(0).bodies()).containsExactly("an order");
+    }
+
+    @Test
     void aFailedLookUpNamesTheKeyThatMakesTheTemplateRun() {
         String template = """
                 Mappings: {Sources: {'111122223333': {eu-west-1: 'arn:aws:sqs:eu-west-1:444455556666:q'}}}
