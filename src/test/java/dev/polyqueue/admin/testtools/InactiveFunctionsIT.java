@@ -61,6 +61,24 @@ class InactiveFunctionsIT {
                     Tip: {Type: SNS, Properties: {Topic: !Ref Tips}}
             """;
 
+    /** Three ways into Invoices as a dead letter. */
+    private static final String REDRIVES = """
+              Drafts:
+                Type: AWS::SQS::Queue
+                Properties: {RedrivePolicy: {deadLetterTargetArn: !GetAtt Retries.Arn, maxReceiveCount: 1}}
+              Retries:
+                Type: AWS::SQS::Queue
+                Properties: {RedrivePolicy: {deadLetterTargetArn: !GetAtt Invoices.Arn, maxReceiveCount: 1}}
+              Archived: {Type: AWS::SNS::Topic}
+              Archiving:
+                Type: AWS::SNS::Subscription
+                Properties:
+                  TopicArn: !Ref Archived
+                  Protocol: sqs
+                  Endpoint: !GetAtt InvoicesArchive.Arn
+                  RedrivePolicy: {deadLetterTargetArn: !GetAtt Invoices.Arn}
+            """;
+
     private static final String NO_INVOICE = "events?queue=Invoices&type=sent&exactly=0";
 
     private final FunctionEndpoint handler = new FunctionEndpoint();
@@ -223,16 +241,47 @@ class InactiveFunctionsIT {
         assertThat(warningsAfter(NO_INVOICE)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"!Ref Retries", "!Ref Drafts", "!Ref Archived"})
+    void theChainFollowsRedrivePolicies(String variable) {
+        load(TEMPLATE.formatted(variable, true) + REDRIVES);
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter(NO_INVOICE)).singleElement().asString().contains("Billing has no handler");
+    }
+
+    @Test
+    void aDeadLetterQueueDoesNotFeedItsSource() {
+        load(TEMPLATE.formatted("!Ref Invoices", true) + REDRIVES);
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter("events?queue=Retries&type=sent&exactly=0")).isEmpty();
+    }
+
+    @Test
+    void aCheckForNoDeadLetterWarnsOfTheSourcesOwnFunction() {
+        load(TEMPLATE.formatted("none", true).replace("Orders.Arn", "Drafts.Arn") + REDRIVES);
+        tools.send("Drafts", "a draft");
+
+        assertThat(warningsAfter(NO_INVOICE))
+                .singleElement()
+                .asString()
+                .contains("Billing has no handler", "dead letter");
+    }
+
     private void startChain(String variable, String... attached) {
-        declare(TEMPLATE.formatted("!Ref Invoices", true) + CHAIN.formatted(variable));
-        assertThat(tools.receive("InvoicesArchive")).isEmpty();
+        load(TEMPLATE.formatted("!Ref Invoices", true) + CHAIN.formatted(variable));
         List.of(attached).forEach(this::attach);
         tools.send("Carts", "a cart");
     }
 
-    /** Also polls another queue, because a check for none fails if the account has no consumer at all. */
     private void load(String variable, boolean enabled) {
-        declare(variable, enabled);
+        load(TEMPLATE.formatted(variable, enabled));
+    }
+
+    /** Also polls another queue, because a check for none fails if the account has no consumer at all. */
+    private void load(String template) {
+        declare(template);
         assertThat(tools.receive("InvoicesArchive")).isEmpty();
     }
 

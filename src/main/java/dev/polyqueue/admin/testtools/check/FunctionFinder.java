@@ -57,8 +57,7 @@ final class FunctionFinder {
         LogicalIds ids = sources.logicalIds(accounts);
         Optional<TemplateResource> declared = ids.find(name, Kind.FUNCTION);
         SourceFilter asQueue = SourceFilter.ofQueue(name, null, region);
-        boolean isNamedLikeItsQueue = ids.of(Kind.FUNCTION)
-                        .anyMatch(each -> each.name().equals(name))
+        boolean isNamedLikeItsQueue = withName(ids, name).isPresent()
                 && registry.current().mappings().stream()
                         .filter(mapping -> accounts.contains(mapping.queue().account()))
                         .filter(mapping -> mapping.function().name().equals(name))
@@ -91,10 +90,12 @@ final class FunctionFinder {
     TemplateResource requireInTemplate(Set<String> accounts, String name) {
         LogicalIds ids = sources.logicalIds(accounts);
         return ids.find(name, Kind.FUNCTION)
-                .or(() -> ids.of(Kind.FUNCTION)
-                        .filter(each -> each.name().equals(name))
-                        .findFirst())
+                .or(() -> withName(ids, name))
                 .orElseThrow(() -> unknownFunction(accounts, name, ids));
+    }
+
+    private static Optional<TemplateResource> withName(LogicalIds ids, String name) {
+        return ids.of(Kind.FUNCTION).filter(each -> each.name().equals(name)).findFirst();
     }
 
     /**

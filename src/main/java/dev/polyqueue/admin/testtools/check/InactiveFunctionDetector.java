@@ -9,6 +9,7 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
@@ -17,7 +18,9 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -27,21 +30,26 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 
 /**
  * Names the templates' functions that could have sent what a check looks for, but have not run: they have no handler,
  * or their trigger is disabled. A function could have sent it if one of its variables names a checked queue or topic,
- * or anything that feeds one through a chain of subscriptions and functions.
+ * or anything that feeds one through a chain of subscriptions, redrive policies and functions. So could one whose
+ * waiting message would get there as a dead letter.
  */
 @Component
 @ConditionalOnTestTools
@@ -73,10 +81,20 @@ final class InactiveFunctionDetector {
     }
 
     /**
-     * @param source the name of the queue or topic that has the function's message
-     * @param reason continues a sentence whose subject is the function, up to that name
+     * @param source the ARN of the queue or topic that has the function's message
+     * @param reason continues a sentence whose subject is the function, up to the source's name
      */
-    private record Inactive(String functionName, String source, String reason) {}
+    private record Inactive(String functionName, String source, String reason) {
+        String sourceName() {
+            return source.substring(source.lastIndexOf(':') + 1);
+        }
+
+        String describe(TemplateResource function, Optional<String> variable) {
+            String link = variable.isEmpty() ? "A dead letter" : "Its variable " + variable.get() + " suggests that it";
+            return "The function %s %s %s. %s could affect this check."
+                    .formatted(function.qualifiedId(), reason, sourceName(), link);
+        }
+    }
 
     /** The names and addresses that lead to a function or to the check, and the function's variables. */
     private record Step(Set<String> destinations, Map<String, String> environment) {}
@@ -100,26 +118,34 @@ final class InactiveFunctionDetector {
 
     /** Walks upstream from the check, nearest function first. Each is visited once, so a cycle ends. */
     private List<String> describeChain(Set<String> accounts, SourceFilter checked, List<Inactive> inactive) {
-        List<Topic> topics = finder.topics(accounts);
+        Map<String, String> redrives = new HashMap<>();
+        for (Queue queue : finder.queues(accounts)) {
+            SourceFinder.deadLetterQueueOf(queue).ifPresent(target -> redrives.put(arn(queue.key()), arn(target)));
+        }
+        Map<String, List<String>> feeders = feeders(accounts, redrives);
         List<TemplateResource> unvisited =
                 new ArrayList<>(finder.logicalIds(accounts).of(Kind.FUNCTION).toList());
-        Deque<Step> steps = new ArrayDeque<>(List.of(new Step(destinations(accounts, checked, topics), Map.of())));
-        List<String> lines = new ArrayList<>();
+        Deque<Step> steps = new ArrayDeque<>(List.of(new Step(addresses(arns(accounts, checked), feeders), Map.of())));
+        Map<String, String> lines = new LinkedHashMap<>();
         for (Step step = steps.poll(); step != null; step = steps.poll()) {
             for (TemplateResource function : List.copyOf(unvisited)) {
-                Optional<Inactive> found = inactive.stream()
+                List<Inactive> own = inactive.stream()
                         .filter(each -> each.functionName().equals(function.name()))
-                        .findFirst();
-                String source = found.map(Inactive::source).orElse("");
-                variableNaming(function, source, step).ifPresent(variable -> {
+                        .toList();
+                String source = own.isEmpty() ? "" : own.get(0).sourceName();
+                Optional<String> variable = variableNaming(function, source, step);
+                if (variable.isPresent()) {
                     unvisited.remove(function);
-                    steps.add(new Step(inputs(accounts, function.name(), topics), function.environment()));
-                    found.ifPresent(it -> lines.add("The function " + function.qualifiedId() + " " + it.reason() + " "
-                            + source + ". Its variable " + variable + " suggests that it could affect this check."));
-                });
+                    steps.add(new Step(addresses(List.of(function.name()), feeders), function.environment()));
+                }
+                for (Inactive each : own) {
+                    if (variable.isPresent() || step.destinations.contains(redrives.get(each.source))) {
+                        lines.putIfAbsent(function.name(), each.describe(function, variable));
+                    }
+                }
             }
         }
-        return lines.stream().limit(MessageDescriber.MAX_LINES).toList();
+        return lines.values().stream().limit(MessageDescriber.MAX_LINES).toList();
     }
 
     /**
@@ -141,9 +167,7 @@ final class InactiveFunctionDetector {
 
     /** A queue with a working trigger does not count, because a test may attach the function's handler to the queue. */
     private Stream<Inactive> withWaitingMessages(Set<String> accounts) {
-        List<EventSourceMapping> mappings = functions.current().mappings().stream()
-                .filter(mapping -> accounts.contains(mapping.queue().account()))
-                .toList();
+        List<EventSourceMapping> mappings = mappings(accounts);
         Set<QueueKey> consumed = mappings.stream()
                 .filter(mapping -> mapping.definition().enabled()
                         && endpoints.find(mapping.function()).isPresent())
@@ -153,14 +177,15 @@ final class InactiveFunctionDetector {
             return Stream.empty();
         }
         // A test that has received a message may have passed it to the handler itself
-        Set<QueueKey> waiting = queues(MessageCopy.of(history.sinceReset(accounts)).stream()
+        Set<String> waiting = MessageCopy.of(history.sinceReset(accounts)).stream()
                 .filter(copy -> copy.isPending() && copy.receives() == 0)
-                .map(MessageCopy::source));
+                .map(copy -> arn(copy.source()))
+                .collect(Collectors.toSet());
         return mappings.stream()
-                .filter(mapping -> waiting.contains(mapping.queue()) && !consumed.contains(mapping.queue()))
+                .filter(mapping -> waiting.contains(arn(mapping.queue())) && !consumed.contains(mapping.queue()))
                 .map(mapping -> new Inactive(
                         mapping.function().name(),
-                        mapping.queue().name(),
+                        arn(mapping.queue()),
                         (mapping.definition().enabled() ? "has no handler" : "has a disabled trigger")
                                 + ", and a message is waiting in"));
     }
@@ -175,62 +200,76 @@ final class InactiveFunctionDetector {
     }
 
     private Stream<Inactive> withoutHandler(InTopic source) {
-        String topic = source.topic().key().name();
+        String topic = arn(source);
         return source.endpoints().stream()
                 .flatMap(address -> FunctionArn.parse(address).stream())
                 .filter(function -> endpoints.find(function.key()).isEmpty())
                 .map(function -> new Inactive(function.name(), topic, "has no handler, and missed a message from"));
     }
 
-    /** The names and {@linkplain #ADDRESS addresses} through which a function can send to what is checked. */
-    private Set<String> destinations(Set<String> accounts, SourceFilter checked, List<Topic> topics) {
-        List<EventSource> sources;
+    private List<EventSourceMapping> mappings(Set<String> accounts) {
+        return functions.current().mappings().stream()
+                .filter(mapping -> accounts.contains(mapping.queue().account()))
+                .toList();
+    }
+
+    private List<String> arns(Set<String> accounts, SourceFilter checked) {
         try {
-            sources = finder.find(accounts, checked).stream()
-                    .filter(source -> source.provider() == Provider.AWS)
+            return finder.find(accounts, checked).stream()
+                    .map(InactiveFunctionDetector::arn)
                     .toList();
         } catch (InvalidRequestException ambiguous) {
-            return Set.of(); // a check of requests allows an ambiguous name
+            return List.of(); // a check of requests allows an ambiguous name
         }
-        Predicate<Topic> isChecked = topic -> sources.stream()
-                .anyMatch(source -> source instanceof InTopic in && in.topic().id() == topic.id());
-        return addresses(queues(sources.stream()), topics, isChecked);
     }
 
-    /** Like {@link #destinations}, for what triggers a function. */
-    private Set<String> inputs(Set<String> accounts, String function, List<Topic> topics) {
-        Set<QueueKey> queues = functions.current().mappings().stream()
-                .filter(mapping -> accounts.contains(mapping.queue().account()))
-                .filter(mapping -> mapping.function().name().equals(function))
-                .map(EventSourceMapping::queue)
-                .collect(Collectors.toSet());
-        Predicate<Topic> invokesIt = topic -> topic.subscriptions().stream()
-                .flatMap(each -> FunctionArn.parse(each.endpoint().address()).stream())
-                .anyMatch(arn -> arn.name().equals(function));
-        return addresses(queues, topics, invokesIt);
-    }
-
-    /** The names and addresses of the queues, of the topics that feed them, and of the wanted topics. */
-    private static Set<String> addresses(Set<QueueKey> queues, List<Topic> topics, Predicate<Topic> wanted) {
-        Set<String> destinations = new HashSet<>();
-        for (QueueKey queue : queues) {
-            destinations.add(queue.name());
-            destinations.add(QueueArn.of(queue).toString());
-            destinations.add("/" + queue.account() + "/" + queue.name());
-        }
-        for (Topic topic : topics) {
-            if (wanted.test(topic)
-                    || topic.subscriptions().stream().map(topic::queueOf).anyMatch(queues::contains)) {
-                destinations.add(topic.key().name());
-                destinations.add(TopicArn.of(topic.key()).toString());
+    /** The ARNs of the queues and topics that pass messages on, by the receiving queue's ARN or function's name. */
+    private Map<String, List<String>> feeders(Set<String> accounts, Map<String, String> redrives) {
+        MultiValueMap<String, String> feeders = new LinkedMultiValueMap<>();
+        mappings(accounts).forEach(mapping -> feeders.add(mapping.function().name(), arn(mapping.queue())));
+        redrives.forEach((source, target) -> feeders.add(target, source));
+        for (Topic topic : finder.topics(accounts)) {
+            String sender = TopicArn.of(topic.key()).toString();
+            for (Subscription each : topic.subscriptions()) {
+                FunctionArn.parse(each.endpoint().address()).ifPresent(arn -> feeders.add(arn.name(), sender));
+                Stream.of(topic.queueOf(each), topic.deadLetterQueueOf(each))
+                        .filter(Objects::nonNull)
+                        .forEach(queue -> feeders.add(arn(queue), sender));
             }
         }
-        return destinations;
+        return feeders;
     }
 
-    private static Set<QueueKey> queues(Stream<EventSource> sources) {
-        return sources.flatMap(source ->
-                        source instanceof InQueue in ? Stream.of(in.queue().key()) : Stream.empty())
-                .collect(Collectors.toSet());
+    /** The names and {@linkplain #ADDRESS addresses} of the targets, and of all that feeds them without a function. */
+    private static Set<String> addresses(List<String> targets, Map<String, List<String>> feeders) {
+        Set<String> addresses = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(targets);
+        for (String next = open.poll(); next != null; next = open.poll()) {
+            Arn.parse(next).ifPresent(arn -> {
+                Collections.addAll(addresses, arn.toString(), arn.resource());
+                if (arn.service().equals("sqs")) {
+                    addresses.add("/" + arn.account() + "/" + arn.resource());
+                }
+            });
+            feeders.getOrDefault(next, List.of()).stream()
+                    .filter(addresses::add)
+                    .forEach(open::add);
+        }
+        return addresses;
+    }
+
+    /** Empty unless the source is an SQS queue or an SNS topic. */
+    private static String arn(EventSource source) {
+        if (source.provider() != Provider.AWS) {
+            return "";
+        }
+        if (source instanceof InQueue in) {
+            return arn(in.queue().key());
+        }
+        return source instanceof InTopic in ? TopicArn.of(in.topic().key()).toString() : "";
+    }
+
+    private static String arn(QueueKey queue) {
+        return QueueArn.of(queue).toString();
     }
 }

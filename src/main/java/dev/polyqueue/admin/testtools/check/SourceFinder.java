@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -179,11 +180,19 @@ final class SourceFinder {
             return false;
         }
         Queue queue = in.queue();
-        Redrive redrive = queue.settings().redrive();
-        String other = redrive == null ? null : redrive.deadLetterQueue();
-        return other != null
-                ? queues.find(queue.key().sibling(other)).isPresent()
+        Optional<QueueKey> other = deadLetterQueueOf(queue);
+        return other.isPresent()
+                ? queues.find(other.get()).isPresent()
                 : in.consumerGroups().stream().anyMatch(consumerGroup -> queue.maxReceiveCount(consumerGroup) > 0);
+    }
+
+    static Optional<QueueKey> deadLetterQueueOf(Queue queue) {
+        Redrive redrive = queue.settings().redrive();
+        return Optional.ofNullable(redrive).map(Redrive::deadLetterQueue).map(queue.key()::sibling);
+    }
+
+    List<Queue> queues(Set<String> accounts) {
+        return accounts.stream().map(queues::ofAccount).flatMap(List::stream).toList();
     }
 
     List<Topic> topics(Set<String> accounts) {
@@ -195,11 +204,7 @@ final class SourceFinder {
     }
 
     private List<EventSource> existing(Set<String> accounts, SourceFilter filter) {
-        return filter.isAboutTopics()
-                ? ofTopics(topics(accounts))
-                : ofQueues(accounts.stream()
-                        .flatMap(account -> queues.ofAccount(account).stream())
-                        .toList());
+        return filter.isAboutTopics() ? ofTopics(topics(accounts)) : ofQueues(queues(accounts));
     }
 
     private static List<EventSource> ofQueues(List<Queue> queues) {
