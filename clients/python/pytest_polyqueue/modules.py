@@ -4,6 +4,7 @@ import ast
 import contextlib
 import functools
 import importlib.machinery
+import importlib.util
 import os
 import sys
 import time
@@ -51,6 +52,22 @@ class Modules:
         if not callable(function):
             raise TypeError(f"{self._handler} must be a function, not {function.__class__.__name__}")
         return function
+
+    def module(self, name: str) -> ModuleType:
+        """Finds a module by its file, because the test's billing.pay may be the handler's pay. They must be active."""
+        self._patches = Patches()
+        if name not in sys.modules and (spec := importlib.util.find_spec(name)) and spec.has_location:
+            file = _real_path(spec.origin)
+            for module in self._project_modules().values():
+                if _file(module) == file:
+                    return module
+            parts = name.split(".")
+            if parts[0] not in self._own_names:  # on AWS, a name does not begin with the CodeUri or a layer's directory
+                tails = (".".join(parts[start:]) for start in range(len(parts) - 1, 0, -1))
+                name = next(
+                    (tail for tail in tails if next(iter(_find(_entries(), "", tail)), None) == Path(file)), name
+                )
+        return importlib.import_module(name)
 
     def activate(self) -> None:
         self._swap()
@@ -109,6 +126,8 @@ class Modules:
         try:
             self._refuse_patches(self._imported)
             yield
+            if self in sys.meta_path:  # otherwise, the turn has ended with its test
+                self._refuse_patches(self._imported)  # some patches show only beside the handler's copy
             if self._refusal:  # the handler has swallowed the error
                 raise RuntimeError(self._refusal)
         finally:
@@ -128,14 +147,12 @@ class Modules:
 
     def _refuse_patches(self, imported: dict[str, str]) -> None:
         for module in self._idle_modules.values():
-            name = imported.get(_real_path(_globals(module).get("__file__") or ""))
+            name = imported.get(_file(module))
             if name and (replaced := next(self._patches.replaced_in(module, sys.modules.get(name)), None)):
-                *owner, attribute = replaced.split(".")
-                target = ".".join([f'trigger.module("{name}")', *owner])
-                self._refusal = (
-                    f'The test has replaced {module.__name__}.{replaced}, but "{self._handler}" has its own copy of'
-                    " that module. Patch that copy instead: trigger = polyqueue.trigger(...), and then"
-                    f' monkeypatch.setattr({target}, "{attribute}", ...)'
+                self._refusal = (  # the advice comes early, because a failed check shortens the reason
+                    f'The test has replaced {module.__name__}{replaced}, but must patch trigger.module("{name}")'
+                    f'{replaced}, because "{self._handler}" has its own copy of that module. Call'
+                    " trigger = polyqueue.trigger(...) before you patch"
                 )
                 raise RuntimeError(self._refusal)
 
@@ -145,11 +162,19 @@ def _globals(module: object) -> dict[str, Any]:
     return object.__getattribute__(module, "__dict__") if issubclass(type(module), ModuleType) else {}
 
 
+def _file(module: ModuleType) -> str:
+    return _real_path(_globals(module).get("__file__") or "")
+
+
+def _entries() -> list[Path]:
+    return [Path(entry).resolve() for entry in sys.path]
+
+
 def _locate(handler: str, project: Path) -> tuple[list[Path], str]:
     """For "directory/module.function", returns the directories that come first on the path, and the module's name."""
     directory, _, rest = handler.rpartition("/")
     name = rest.rpartition(".")[0]
-    entries = [Path(entry).resolve() for entry in sys.path]
+    entries = _entries()
     found = _find(entries, directory, name) or _find([project.resolve()], directory, name)
     if len(found) > 1:  # as in SAM's default layout, where each function has an app.py
         files = " or ".join(sorted(map(str, found)))

@@ -96,8 +96,8 @@ class Trigger:
 
         ``monkeypatch.setattr(trigger.module("pay"), "charge", fake)``
         """
-        with self._take_turn(), self._refusing_patches():
-            return importlib.import_module(name)
+        with self._take_turn():
+            return self._modules.module(name) if self._modules else importlib.import_module(name)
 
     def stop(self) -> None:
         """Stops the trigger before the test ends. Running invocations finish, and their results still apply."""

@@ -66,6 +66,30 @@ def test_a_module_is_loaded_for_each_account_and_function(account, write_module)
     assert "function" not in sys.modules
 
 
+@pytest.mark.parametrize("name", ["orders", "Ordering"])
+def test_a_function_with_its_queues_name_gets_its_variables(tmp_path, write_module, name):
+    template = tmp_path / "template.yaml"
+    template.write_text(
+        """
+        Transform: AWS::Serverless-2016-10-31
+        Resources:
+          Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: orders}}
+          Ordering:
+            Type: AWS::Serverless::Function
+            Properties:
+              FunctionName: orders
+              Environment: {Variables: {STAGE: staging}}
+              Events: {Job: {Type: SQS, Properties: {Queue: !GetAtt Queue.Arn}}}
+        """
+    )
+    write_module("import os\nSTAGE = os.environ['STAGE']\ndef handler(event, context): raise ValueError(STAGE)")
+    with Polyqueue(os.environ["POLYQUEUE_URL"], queues=template) as account:
+        account.trigger(name, "function.handler")
+        send(account, "orders")
+
+        assert "staging" in account.expect("orders", "invokeFailed", wait=PATIENCE_SECONDS)[0]["reason"]
+
+
 def test_modules_with_the_same_name_must_be_told_apart(account, tmp_path, monkeypatch):
     for directory in ("ordering", "send-invoice"):
         (tmp_path / directory).mkdir()

@@ -23,13 +23,15 @@ SQS = boto3.Session()  # keeps the description of the API, which is slow to load
 PATIENCE_SECONDS = 60
 CONFIG = "import os\nURL = os.environ.get('QUEUE_URL')\n"
 PAY = """
-import functools, probe
+import functools, probe, types
 def charge(): probe.seen.append("charged")
 @functools.cache
 def price(): pass
 class Card:
     def block(self): pass
 card = Card()
+bank = types.SimpleNamespace(client=types.SimpleNamespace(post=charge))
+ACTIONS = {"order": charge}
 """
 
 
@@ -287,7 +289,7 @@ def test_the_handlers_copy_can_be_patched(account, write, probe, monkeypatch, im
     assert probe.seen == ["paid"]
 
 
-@pytest.mark.parametrize("name", ["charge", "price", "Card", "Card.block", "card", "card.block"])
+@pytest.mark.parametrize("name", ["charge", "price", "Card", "Card.block", "card", "card.block", "bank.client.post"])
 @pytest.mark.parametrize("tool", ["mock", "monkeypatch"])
 def test_an_invocation_fails_while_the_tests_copy_is_patched(account, write, probe, tool, name):
     write({"pay.py": PAY, "app.py": app("import pay", "pay.charge()")})
@@ -303,11 +305,61 @@ def test_an_invocation_fails_while_the_tests_copy_is_patched(account, write, pro
     assert invoke(account) is None
 
 
+@pytest.mark.parametrize("tool", ["mock", "monkeypatch"])
+def test_a_function_that_is_replaced_in_a_dictionary_is_noticed(account, write, probe, monkeypatch, tool):
+    write({"pay.py": PAY, "app.py": app("import pay", "pay.ACTIONS['order']()")})
+    account.trigger("First", "app.handler")
+    actions = importlib.import_module("pay").ACTIONS
+    monkeypatch.setitem(actions, "setting", 1)
+    patcher = mock.patch.dict(actions, order=print) if tool == "mock" else pytest.MonkeyPatch.context()
+
+    with patcher as patch:
+        if tool == "monkeypatch":
+            patch.setitem(actions, "order", print)
+        assert "replaced pay.ACTIONS['order']" in invoke(account)
+
+    assert probe.seen == []
+    assert invoke(account) is None
+
+
+def test_a_patched_client_is_noticed_in_a_late_import(account, write):
+    write({"pay.py": PAY, "app.py": app("", "1", "import pay")})
+    account.trigger("First", "app.handler")
+
+    with mock.patch("pay.bank.client"):
+        assert "replaced pay.bank.client" in invoke(account)
+
+
+def test_both_copies_can_be_patched(account, write, probe):
+    write({"pay.py": PAY, "app.py": app("import pay", "pay.charge()")})
+    trigger = account.trigger("First", "app.handler")
+
+    with mock.patch("pay.charge"), mock.patch.object(trigger.module("pay"), "charge", return_value="paid"):
+        assert invoke(account) is None
+
+    assert probe.seen == ["paid"]
+    assert account.warnings() == []
+
+
+@pytest.mark.parametrize("late", [False, True])
+@pytest.mark.parametrize("directory", ["billing", "layer"])
+def test_the_tests_name_for_a_module_finds_the_handlers_copy(account, write, probe, monkeypatch, directory, late):
+    write(
+        {f"{directory}/pay.py": PAY, "billing/app.py": app("" if late else "import pay", "pay.charge()", "import pay")}
+    )
+    trigger = account.trigger("First", "billing/app.handler")
+
+    monkeypatch.setattr(trigger.module(f"{directory}.pay"), "charge", lambda: "paid")
+
+    assert invoke(account) is None
+    assert probe.seen == ["paid"]
+
+
 def test_an_earlier_patch_stops_the_load_under_any_name_of_the_module(account, write, probe):
     write({"src/pay.py": PAY, "src/app.py": app("import pay\npay.charge()", "1")}, ["src"])
     importlib.import_module("src.pay").charge = lambda: None
 
-    with pytest.raises(RuntimeError, match=r'replaced src.pay.charge.*trigger.module\("pay"\), "charge"'):
+    with pytest.raises(RuntimeError, match=r'replaced src.pay.charge.*trigger.module\("pay"\).charge'):
         account.trigger("First", "src/app.handler")
     assert probe.seen == []
 
