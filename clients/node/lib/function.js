@@ -44,14 +44,15 @@ class LambdaFunction {
     return this;
   }
 
-  #loadCopy(handler, seconds) {
-    this.#turn.modules = new ProjectCopy();
-    return turns.take(this.#turn, () => {
+  async #loadCopy(handler, seconds) {
+    this.#turn.modules = await ProjectCopy.create();
+    const load = () => (typeof handler === 'string' ? loadByName(handler) : runLoader(handler));
+    return await turns.take(this.#turn, () => {
       let timer;
       return new Promise((resolve, reject) => {
         const giveUp = () => reject(new Error(`The function ${this.#turn.name} did not load within ${seconds} s`));
         timer = setTimeout(giveUp, seconds * 1000).unref();
-        (typeof handler === 'string' ? loadByName(handler) : runLoader(handler)).then(resolve, reject);
+        this.#turn.modules.verify().then(load).then(resolve, reject);
       }).finally(() => clearTimeout(timer));
     });
   }

@@ -5,22 +5,34 @@ const Module = require('node:module');
 const { pathToFileURL } = require('node:url');
 const vm = require('node:vm');
 const { mainGlobal, shared } = require('./main-context');
-const { isProjectModule } = require('./project');
+const { CANARIES, isProjectModule } = require('./project');
 const { initialize, resolve } = require('./resolve-hook');
 const { jestState } = require('./runners');
 
 const state = (shared.modules ??= { copies: 0, activeCopy: new Int32Array(new SharedArrayBuffer(4)), hooked: false });
+
+const seenCanaries = new WeakSet();
+let foundCaches;
 
 class ProjectCopy {
   #number = ++state.copies;
   /** For each module cache, the entries that are set aside: the test's during a turn, and otherwise this copy's. */
   #setAside;
 
-  constructor() {
-    const inSandbox = globalThis !== mainGlobal; // under Jest, and in Vitest's VM pools
-    if (!inSandbox) hookIntoNode();
-    const caches = [...(inSandbox ? sandboxCaches() : [requireCache()]), ...vitestCaches()];
+  static async create() {
+    return new ProjectCopy(await (foundCaches ??= findCaches()));
+  }
+
+  constructor(caches) {
     this.#setAside = new Map(caches.map((cache) => [cache, []]));
+  }
+
+  /** Call this in the copy's first turn. The caches are a runner's internals, which any version may change. */
+  async verify() {
+    if (await loadCanaries()) return;
+    throw new Error(
+      'Cannot give the handler its own modules under this version of your test runner. Pass it as a function',
+    );
   }
 
   enter() {
@@ -47,8 +59,26 @@ class ProjectCopy {
 function importWithRunner(file) {
   if (globalThis.__vitest_index__) return globalThis.__vitest_index__.vi.importActual(file);
   if (!jestState()) return import(pathToFileURL(file).href);
-  const canCopyEsModules = vm.SourceTextModule && sandboxCaches().length > 1;
-  return canCopyEsModules ? import(file) : require(file);
+  return vm.Module ? import(file) : require(file);
+}
+
+/** Loads the canaries in each way that a handler could, and tells whether all of them are new copies. */
+async function loadCanaries() {
+  const loaded = [require(CANARIES[0])];
+  const canImport = !jestState() || vm.Module; // Jest needs --experimental-vm-modules
+  if (canImport) for (const file of CANARIES) loaded.push(await importWithRunner(file));
+  const canaries = loaded.map((each) => each.default ?? each); // a runner may wrap CommonJS anew for each import
+  const areNew = !canaries.some((canary) => seenCanaries.has(canary));
+  for (const canary of canaries) seenCanaries.add(canary);
+  return areNew;
+}
+
+async function findCaches() {
+  const inSandbox = globalThis !== mainGlobal; // under Jest, and in Vitest's VM pools
+  if (inSandbox) return [...(await sandboxCaches()), ...vitestCaches()];
+  hookIntoNode();
+  await loadCanaries();
+  return [requireCache(), ...vitestCaches()];
 }
 
 function requireCache() {
@@ -71,24 +101,25 @@ function vitestCaches() {
 }
 
 /**
- * A sandbox's require.cache is a read-only view, so this watches a lookup to find the maps behind it. Recent versions
- * of Jest have a second one for ES modules. jest.isolateModules would copy the libraries too, and miss later requires.
+ * A sandbox hides its caches, so this watches which maps the canaries are stored in.
+ * jest.isolateModules would copy the libraries too, and miss later requires.
  */
-function sandboxCaches() {
+async function sandboxCaches() {
   const { prototype } = mainGlobal.Map;
-  const { get } = prototype;
-  const caches = new Set();
-  prototype.get = function (key) {
-    caches.add(this);
-    return get.call(this, key);
+  const { set } = prototype;
+  const keys = CANARIES.flatMap((file) => [file, pathToFileURL(file).href]);
+  const maps = new Set();
+  prototype.set = function (key, value) {
+    if (keys.includes(key)) maps.add(this);
+    return set.call(this, key, value);
   };
   try {
-    void require.cache[__dirname];
+    await loadCanaries();
   } finally {
-    prototype.get = get;
+    prototype.set = set;
   }
-  if (caches.size === 0) throw new Error('With this test runner, pass the handler as a function');
-  return [...caches];
+  const isModule = (value) => value?.exports === require(CANARIES[0]) || (vm.Module && value instanceof vm.Module);
+  return [...maps].filter((map) => keys.some((key) => isModule(map.get(key))));
 }
 
 function hookIntoNode() {

@@ -10,6 +10,7 @@ const LAYER = /\/nodejs(\/node\d+)?\/node_modules$/;
 /** A test must see the calls to its mocks, and most native addons can be loaded only once. */
 const MOCK_OR_ADDON = /\/__mocks__\/|\.node$/;
 const CLIENT = path.join(__dirname, '../index.js');
+const CANARIES = ['cjs', 'mjs'].map((extension) => path.join(__dirname, `canary/index.${extension}`));
 
 /** Every turn asks about every loaded module. */
 const answers = new Map();
@@ -22,6 +23,7 @@ function isProjectModule(key) {
 }
 
 function isShared(file) {
+  if (CANARIES.includes(file)) return false;
   const withSlashes = file.replaceAll(path.sep, '/');
   if (file === CLIENT || path.dirname(file) === __dirname || MOCK_OR_ADDON.test(withSlashes)) return true;
   const [, directory, name] = IN_PACKAGE.exec(withSlashes) ?? [];
@@ -42,4 +44,4 @@ function readJson(file) {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
 }
 
-module.exports = { isProjectModule };
+module.exports = { CANARIES, isProjectModule };

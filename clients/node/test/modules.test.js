@@ -55,6 +55,7 @@ const FILES = {
   'npm/nodejs/node_modules/@shop/own/package.json': MANIFEST,
   'npm/nodejs/node_modules/installed/index.js': '',
   'npm/nodejs/node_modules/installed/package.json': MANIFEST,
+  'import-layer.mjs': importing('./copied/nodejs/node_modules/own/index.js'),
   'layered.js': common(`const { config } = require('@shop/own');
     config.shared = ['copied', 'installed', 'polyqueue-test'].every((name) => require(name).seenByTest)`),
 };
@@ -75,6 +76,7 @@ const STANDARD = `
   'import in the handler': { first: 'lazy-import.handler' },
   'an ES module that imports CommonJS': { first: 'import-common.handler' },
   'CommonJS that imports an ES module': { first: 'common-import.handler' },
+  'an imported layer': { first: 'import-layer.handler' },
   'createRequire': { first: 'create-require.handler' },
   'a loader that imports': { first: { load: async () => (await import('./standard.mjs')).handler } },`;
 const REQUIRED = registerHooks ? "'a required ES module': { first: 'require-standard.handler' }," : '';
@@ -111,7 +113,7 @@ const RUNNERS = {
   'Vitest with a VM pool': {
     args: [VITEST, 'run', '--pool=vmThreads', '--testTimeout=90000', '--hookTimeout=90000', 'a.test.ts'],
     header: VITEST_HEADER,
-    layouts: COMMON + TYPESCRIPT,
+    layouts: COMMON + STANDARD + TYPESCRIPT,
   },
   Jest: {
     args: [JEST, '--testTimeout=90000', 'a.test.js'],
@@ -142,6 +144,25 @@ for (const [runner, { args, header, layouts }] of Object.entries(RUNNERS)) {
     assert.equal(status, 0, output);
   });
 }
+
+test('a runner whose module cache cannot be found is refused', async (t) => {
+  const project = createProject(t, {
+    ...FILES,
+    'a.test.ts': `import { expect, test, vi } from 'vitest'; import { usePolyqueue } from 'polyqueue-test';
+      const polyqueue = usePolyqueue({ queues: 'functions.yaml' });
+      test('another version of Vitest', async () => {
+        vi.stubGlobal('__vitest_worker__', { ...__vitest_worker__, evaluatedModules: undefined });
+        for (const handler of ['typed.handler', { load: async () => (await import('./typed')).handler }])
+          await expect(polyqueue.trigger('First', handler)).rejects.toThrow('Pass it as a function');
+        await polyqueue.trigger('First', (await import('./typed')).handler);
+        vi.unstubAllGlobals();
+      });`,
+  });
+
+  const { status, output } = await project.node([VITEST, 'run', 'a.test.ts']);
+
+  assert.equal(status, 0, output);
+});
 
 test('a required ES module that cannot be copied is refused', { skip: Boolean(registerHooks) }, async (t) => {
   const { directory } = createProject(t, FILES);
