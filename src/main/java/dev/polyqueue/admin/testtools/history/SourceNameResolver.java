@@ -148,10 +148,12 @@ public final class SourceNameResolver {
 
     /** Whether the text is one of the source's {@link #groupNames}, or the same with an OCID for the display name. */
     public boolean hasGroupName(EventSource source, String text) {
-        return source instanceof InQueue in
-                && source.provider() == Provider.OCI
-                && text.endsWith(suffix(in))
-                && hasConsumerGroup(in, Strings.CS.removeEnd(text, suffix(in)));
+        if (!(source instanceof InQueue in) || source.provider() != Provider.OCI || !text.endsWith(suffix(in))) {
+            return false;
+        }
+        // Every queue has a primary group, so without a queue's name that alias identifies nothing
+        String group = Strings.CS.removeEnd(text, suffix(in));
+        return groupNames(in).contains(text) || !group.equals(ConsumerGroup.PRIMARY) && hasConsumerGroup(in, group);
     }
 
     private static boolean isOcidOf(String lastPart, String text) {

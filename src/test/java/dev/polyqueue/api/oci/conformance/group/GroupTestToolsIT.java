@@ -165,6 +165,7 @@ class GroupTestToolsIT {
         assertThat(polyqueue.events(received(PRIMARY))).isEmpty();
         assertThat(polyqueue.events(sent("large"))).isEmpty();
         assertThat(polyqueue.events(sent("large-dlq"))).isEmpty();
+        assertThat(polyqueue.events(sent("primary-dlq"))).isEmpty(); // in the diagram only after the next count
         polyqueue.awaitIdle("billing");
         assertNotIdle(() -> polyqueue.awaitIdle("billing-dlq", Duration.ZERO), "1 visible");
         assertThatThrownBy(() -> polyqueue.events(sent("biling-dlq")))
