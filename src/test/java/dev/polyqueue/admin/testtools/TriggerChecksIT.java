@@ -148,6 +148,20 @@ class TriggerChecksIT extends TriggerFixture {
     }
 
     @Test
+    void aCheckThatAFilteredMessageWasNotProcessedGetsNoWarning() {
+        attach("orders", "'FilterCriteria':{'Filters':[{'Pattern':{'body':['a']}}]}");
+        send("orders", "other");
+
+        awaitEvents("type=deleted,dropped", "type");
+        assertThat(events("queue=orders&type=sent&exactly=1", "body")).containsExactly("other");
+        assertThat(events("queue=dead&type=deleted&exactly=0", "body")).isEmpty();
+        assertThat(tools.get("warnings").at("/warnings")).hasSize(1);
+
+        assertThat(events("queue=orders&type=deleted&exactly=0", "body")).isEmpty();
+        assertThat(tools.get("warnings").at("/warnings")).isEmpty();
+    }
+
+    @Test
     void aFailedCheckNamesAFunctionThatIsNotReached() {
         send("declared", "a");
 

@@ -103,11 +103,16 @@ final class EventExplanation {
         List<MessageEvent> keptOut = all.stream()
                 .filter(event -> UnmatchedMessageFinder.isUnmatched(event) && filter.selectsMessage(event))
                 .filter(event -> event.source() instanceof InQueue in
-                        ? groupSkip(event, in).isPresent()
+                        ? groupSkip(event, in).isPresent() || countsDeletionsIn(in)
                         : concerns(event.source()))
                 .collect(Collectors.toCollection(ArrayList::new));
         keptOut.removeAll(describer.nearFilterMisses(keptOut.stream()).toList());
         return keptOut;
+    }
+
+    /** A message that a trigger's filter drops is still sent and received, so only its deletion is missing. */
+    private boolean countsDeletionsIn(InQueue source) {
+        return filter.selectsOnly(EventType.DELETED) && filter.selectsSource(source);
     }
 
     private static List<MessageEvent> latestFirst(List<MessageEvent> all) {
