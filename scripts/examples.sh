@@ -2,9 +2,10 @@
 # Runs the tests of the examples, each as a separate project in a temporary directory, with what scripts/install.sh has
 # installed. AWS's variables hold a developer's keys and point at a local listener, which must get no request. The tests
 # in scripts/examples/checks/<example> are added to the example's own, and the run must print each line of its
-# output.txt. An example with a build.gradle runs with Gradle if that is installed, as it is in CI, and otherwise with
-# Maven. They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python examples need pytest,
-# boto3 and moto. The Go example starts its own, and needs the packages that scripts/stand-ins/debian-go.sh names.
+# output.txt, and no other warning. An example with a build.gradle runs with Gradle if that is installed, as it is in
+# CI, and otherwise with Maven. They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python
+# examples need pytest, boto3 and moto. The Go example starts its own server, and needs the packages that
+# scripts/stand-ins/debian-go.sh names.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
 #   --bugs        applies each scripts/examples/bugs/<example>/<bug>.patch instead. The tests must then fail, and print
@@ -135,6 +136,14 @@ expect_output() {
   done < "$copy/output.txt"
 }
 
+# The warning about Java 17 concerns the machine, and not the example
+expect_no_warning() {
+  local expected=(-e 'Polyqueue warning: On Java 17') warnings
+  [[ ! -f $copy/output.txt ]] || expected+=(-f "$copy/output.txt")
+  warnings=$(grep -aE 'Polyqueue( w|W)arning' "$log" | grep -avF "${expected[@]}" || true)
+  [[ -z $warnings ]] || fail "$example printed a warning:"$'\n'"$warnings"
+}
+
 run_repeatedly() {
   local run passed start=$SECONDS
   for ((run = 1; run <= repeat; run++)); do
@@ -142,6 +151,7 @@ run_repeatedly() {
     expect_no_aws_request
     $passed || fail "$(< "$log")"$'\n'"$example failed in run $run of $repeat."
     expect_output
+    expect_no_warning
     expect_no_process
   done
   echo "ok  $example: $repeat of $repeat in $((SECONDS - start)) s"
