@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * The server in a separate process, for tests that kill it. It runs from the compiled classes, so no jar need be built.
@@ -200,11 +201,16 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Waits until the readiness URL on another port reports success, such as the health port of a server with TLS. */
     public ServerProcess awaitReady(int healthPort) {
-        await("readiness of the server, see " + output)
-                .atMost(MAX_START)
-                .pollInterval(Duration.ofMillis(250))
-                .failFast("the server has ended, see " + output, () -> !process.isAlive())
-                .until(() -> ready(healthPort));
+        try {
+            await("readiness of the server, see " + output)
+                    .atMost(MAX_START)
+                    .pollInterval(Duration.ofMillis(250))
+                    .failFast("the server has ended, see " + output, () -> !process.isAlive())
+                    .until(() -> ready(healthPort));
+        } catch (ConditionTimeoutException e) {
+            close(); // the caller of start() has nothing to close yet
+            throw e;
+        }
         ClassArchive.create(classList(port), command(List.of()), libraries());
         return this;
     }
