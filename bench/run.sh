@@ -6,6 +6,7 @@ build=$PWD/target/bench-build
 
 if [ ! -f target/polyqueue.jar ] || [ -n "$(find pom.xml db src/main -newer target/polyqueue.jar)" ]; then
   mvn -q -B package -Dmaven.test.skip
+  touch target/polyqueue.jar # a reproducible build gives it a fixed time
 fi
 rm -rf "$build"
 mvn -q -B -f bench/pom.xml dependency:copy-dependencies -DoutputDirectory="$build/libraries" -Dmdep.stripVersion=true
