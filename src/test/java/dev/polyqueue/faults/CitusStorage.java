@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.springframework.dao.PessimisticLockingFailureException;
 
 /** A database on a Citus cluster. It begins with two workers, and a third joins. */
 final class CitusStorage implements Storage {
@@ -20,6 +21,8 @@ final class CitusStorage implements Storage {
         ONE_WORKER,
         ALL_WORKERS
     }
+
+    private static final int MAX_MOVE_ATTEMPTS = 5;
 
     private static final String TERMINATE = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ? AND backend_type = 'client backend'
@@ -89,11 +92,7 @@ final class CitusStorage implements Storage {
     /** The worker stays in the cluster, because servers may list it, and later faults should find shards on it. */
     private void drainAndRefill(CitusCluster.Node worker) {
         CitusCluster.dropOrphanedShards(database);
-        database.jdbc()
-                .queryForList(
-                        "SELECT citus_drain_node(?, ?, rebalance_strategy => 'by_shard_count')",
-                        worker.host(),
-                        worker.port());
+        runMove("SELECT citus_drain_node(?, ?, rebalance_strategy => 'by_shard_count')", worker.host(), worker.port());
         assertThat(shards(worker)).as("the drained worker's shards").isEmpty();
         database.jdbc()
                 .queryForList(
@@ -103,7 +102,7 @@ final class CitusStorage implements Storage {
 
     private void rebalanceOnto(CitusCluster.Node worker) {
         CitusCluster.dropOrphanedShards(database);
-        database.jdbc().execute("SELECT rebalance_table_shards(rebalance_strategy => 'by_shard_count')");
+        runMove("SELECT rebalance_table_shards(rebalance_strategy => 'by_shard_count')");
         assertThat(shards(worker)).as("the worker's shards after rebalancing").isNotEmpty();
     }
 
@@ -127,14 +126,29 @@ final class CitusStorage implements Storage {
     }
 
     private void move(List<Long> shards, CitusCluster.Node from, CitusCluster.Node to) {
-        shards.forEach(shard -> database.jdbc()
-                .queryForList(
-                        "SELECT citus_move_shard_placement(?, ?, ?, ?, ?)",
-                        shard,
-                        from.host(),
-                        from.port(),
-                        to.host(),
-                        to.port()));
+        shards.forEach(shard -> runMove(
+                "SELECT citus_move_shard_placement(?, ?, ?, ?, ?)",
+                shard,
+                from.host(),
+                from.port(),
+                to.host(),
+                to.port()));
+    }
+
+    /** Citus may cancel a move to resolve a deadlock with a writer. Its background rebalancer then retries too. */
+    private void runMove(String sql, Object... arguments) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                database.jdbc().queryForList(sql, arguments);
+                return;
+            } catch (PessimisticLockingFailureException deadlock) {
+                if (attempt == MAX_MOVE_ATTEMPTS) {
+                    throw deadlock;
+                }
+                System.out.println("Fault test: retrying after " + deadlock.getMessage());
+                CitusCluster.dropOrphanedShards(database);
+            }
+        }
     }
 
     private CitusCluster.Node anyWorker() {

@@ -15,8 +15,11 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Injects faults, heals them, and waits for progress after each. */
 final class Nemesis {
 
-    /** Only a server that has stalled takes this long, however busy the machine is. */
-    private static final Duration MAX_RECOVERY = Duration.ofMinutes(2);
+    /**
+     * Only a server that has stalled should take this long. Three servers and four Citus nodes overload two cores, and
+     * even without a fault it can then take over a minute until every kind of request has succeeded on each server.
+     */
+    private static final Duration MAX_RECOVERY = Duration.ofMinutes(5);
 
     /** Traffic between two faults, in which a damage can show before the next fault happens to mend it. */
     private static final Duration CALM = Duration.ofSeconds(1);
