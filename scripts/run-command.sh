@@ -26,7 +26,7 @@ start() {
   server=$!
   started+=("$server")
   for ((i = 0; i < 3000; i++)); do
-    ! grep -q 'Ready in' "$log" || break
+    ! grep -qs 'Ready in' "$log" || break
     kill -0 "$server" 2>/dev/null || { cat "$log"; echo 'The server exited before it was ready' >&2; exit 1; }
     sleep 0.2
   done
@@ -68,6 +68,7 @@ kill -TERM -- "-$server"
 wait "$server" || true
 echo 'ok  mvn spring-boot:run'
 
+unset POLYQUEUE_DATA_DIR # an ephemeral server refuses it
 mkdir "$scratch/target"
 mv "$scratch/polyqueue.jar" "$scratch/target"
 command=$(snippet docs/guides/testing-reference.md '<!-- ephemeral-command -->')
