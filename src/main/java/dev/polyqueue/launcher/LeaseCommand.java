@@ -221,6 +221,8 @@ final class LeaseCommand {
     /** Tunes the server for its first minute, and returns a mutable list. */
     static List<String> jvmOptions(int javaVersion) {
         List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+        // The quick compiler's default of 48 MB fills up within a few test runs, and requests fail while it is full
+        options.add("-XX:ReservedCodeCacheSize=200m");
         if (javaVersion < 25) { // from then on, the profiles in the AOT cache have the same effect
             options.add("-XX:CompileThresholdScaling=0.1");
         }

@@ -185,6 +185,24 @@ class KeptServerIT {
         assertThat(send(sqsRequest(url, "ReceiveMessage", receive))).doesNotContain("once");
     }
 
+    /** While its code cache is full, Java fails requests that reach code that has not run before. */
+    @Order(4)
+    @Test
+    void theCodeCacheHasRoomToSpare() throws Exception {
+        Run run = lease(Map.of());
+        leaveTraces(run.url());
+        String jcmd = Path.of(TestRuns.JAVA).resolveSibling("jcmd").toString();
+        String pid = Long.toString(keptServer(run).process().pid());
+
+        String report = runs.start(List.of(jcmd, pid, "Compiler.codecache"), Map.of())
+                .finish()
+                .output();
+
+        Matcher usage = Pattern.compile("size=(\\d+)Kb.* max_used=(\\d+)Kb").matcher(report);
+        assertThat(usage.find()).as(report).isTrue();
+        assertThat(Long.parseLong(usage.group(2))).as(report).isLessThan(Long.parseLong(usage.group(1)) / 2);
+    }
+
     @Order(4)
     @Test
     void cleanupCoversEveryTable() throws Exception {
@@ -627,7 +645,7 @@ class KeptServerIT {
     private static String send(HttpRequest.Builder request) {
         HttpResponse<String> response = Http.send(request);
         assertThat(response.statusCode())
-                .as("%s: %s", response.uri(), response.body())
+                .as(() -> response.uri() + ": " + response.body() + "\n" + runs.serverLogs())
                 .isBetween(200, 299);
         return response.body();
     }

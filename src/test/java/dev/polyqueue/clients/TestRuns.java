@@ -2,12 +2,14 @@ package dev.polyqueue.clients;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.ThinJar;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts test runs of one user, who has a cache directory and a temporary directory that no other test uses. */
 final class TestRuns {
@@ -129,6 +133,17 @@ final class TestRuns {
         Process process = builder.start();
         started.add(process);
         return new Run(process, output);
+    }
+
+    /** The logs of the kept servers, for a failure message, because they are deleted with the test's directory. */
+    String serverLogs() {
+        try (Stream<Path> files = Files.walk(cache)) {
+            return files.filter(file -> file.endsWith("log"))
+                    .map(log -> contentOf(log.toFile()))
+                    .collect(Collectors.joining("\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Ends the runs that a failed test has left. */
