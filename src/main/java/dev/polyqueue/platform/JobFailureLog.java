@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ErrorHandler;
 
-/** Logs failures of scheduled jobs, as {@link FailureLog} does. */
+/** Logs failures of background jobs, as {@link FailureLog} does, but never warns during shutdown. */
 final class JobFailureLog implements ErrorHandler {
 
     private static final Logger log = LoggerFactory.getLogger(JobFailureLog.class);
@@ -27,9 +27,9 @@ final class JobFailureLog implements ErrorHandler {
     @Override
     public void handleError(Throwable failure) {
         if (stopping.getAsBoolean()) {
-            log.debug("A scheduled job failed", failure);
+            log.debug("A background job failed", failure);
         } else {
-            failures.log(failure, "A scheduled job failed and will run again soon");
+            failures.log(failure, "A background job failed and will be retried");
         }
     }
 }

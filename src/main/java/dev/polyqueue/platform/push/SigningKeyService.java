@@ -2,25 +2,25 @@ package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
-import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
+import org.springframework.util.ErrorHandler;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Provides the key that signs pushes. */
 @Service
 public class SigningKeyService {
 
-    private static final FailureLog failures = new FailureLog(SigningKeyService.class);
-
     private final ClusterSecretService secrets;
+    private final ErrorHandler failures;
     private final CompletableFuture<Void> prepared = new CompletableFuture<>();
     private volatile SingletonSupplier<SigningKey> key;
 
-    SigningKeyService(ClusterSecretService secrets) {
+    SigningKeyService(ClusterSecretService secrets, ErrorHandler failures) {
         this.secrets = secrets;
+        this.failures = failures;
         this.key = SingletonSupplier.of(() -> SigningKey.of(secrets));
     }
 
@@ -39,7 +39,7 @@ public class SigningKeyService {
         try {
             key.obtain();
         } catch (RuntimeException e) {
-            failures.log(e, "Cannot prepare the signing key; will try again when it is first used");
+            failures.handleError(e); // the first use of the key tries again
         } finally {
             prepared.complete(null);
         }
