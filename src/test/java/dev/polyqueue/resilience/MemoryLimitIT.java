@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
@@ -15,11 +16,13 @@ import dev.polyqueue.testing.TestPostgres;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +43,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,6 +82,10 @@ class MemoryLimitIT {
 
     /** Twice as long in JSON, and six times in XML. */
     private static final String QUOTES = "\"".repeat(MIB);
+
+    /** Several, because a socket can buffer a whole script. */
+    private static final String SCRIPT_REQUESTS =
+            "GET /swagger-ui/swagger-ui-bundle.js HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(5);
 
     private static TestDatabase database;
     private static ServerProcess server;
@@ -158,6 +166,62 @@ class MemoryLimitIT {
         assertThat(get("/_polyqueue/events?queue=load").statusCode()).isEqualTo(200);
     }
 
+    /** A claim reserves the raw size and uploads take the rest, so the escaped responses exceed the budget. */
+    @Test
+    void nobodyIsDisconnectedWhenUploadsAndResponsesTogetherExceedTheBudget() throws IOException {
+        String queueUrl = fill(sqs, "overshoot");
+        String body = "{\"QueueUrl\":\"" + Clients.createQueue(sqs, "uploads") + "\",\"MessageBody\":\"%s\"}";
+        String upload = RawConnection.request("SendMessage", body.formatted("x".repeat(MIB)));
+        List<RawConnection> senders = new ArrayList<>();
+        CompletableFuture<HttpResponse<InputStream>> consumer;
+        try (Breakpoint claim = new Breakpoint(database, "UPDATE ON delivery")) {
+            consumer = Background.call(
+                    () -> Http.send(request(receiveAsXml(queueUrl)).build(), BodyHandlers.ofInputStream()));
+            claim.awaitHit();
+            for (int i = 0; i < CLIENTS; i++) {
+                senders.add(begin(StringUtils.chop(upload)));
+            }
+            await().until(() -> usedBytes() > gauge("limit") / 2 - 2 * MIB);
+        }
+        try (InputStream response = consumer.join().body()) {
+            assertThat(usedBytes()).isGreaterThan(gauge("limit"));
+
+            // Another slow reader and more slow senders arrive.
+            await().until(begin(SCRIPT_REQUESTS)::hasResponded);
+            for (int i = 0; i < CLIENTS; i++) {
+                senders.add(begin(StringUtils.chop(upload)));
+            }
+
+            for (RawConnection sender : senders) {
+                sender.send("}");
+                assertThat(await().until(sender::read, Objects::nonNull).body())
+                        .containsAnyOf("MessageId", "RequestThrottled");
+            }
+            assertThat(response.transferTo(OutputStream.nullOutputStream())).isGreaterThan(6 * MIB);
+        }
+    }
+
+    /** Nothing throttles these requests. */
+    @Test
+    void fourHundredClientsThatNeverReadAScriptDoNoHarm() {
+        for (int i = 0; i < 400; i++) {
+            RawConnection client = begin(SCRIPT_REQUESTS);
+            await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
+            if (i >= 100) { // far more than fit into the budget. Otherwise, their sockets would buffer a gigabyte
+                connections.get(i - 100).close();
+            }
+        }
+
+        await().untilAsserted(() -> assertThat(usedBytes()).isBetween(gauge("limit") / 2, gauge("limit") + 2 * MIB));
+    }
+
+    private RawConnection begin(String request) {
+        RawConnection connection = new RawConnection(server.url());
+        connections.add(connection);
+        connection.send(request);
+        return connection;
+    }
+
     @Test
     void consumersThatNeverReadDoNotStopSmallMessages() {
         String large = fill(sqs, "unread");
@@ -197,9 +261,7 @@ class MemoryLimitIT {
     void sevenThousandRequestsThatAnnounceABodyAndSendNothingDoNoHarm() {
         String queueUrl = Clients.createQueue(sqs, "beside-silent");
         for (int i = 1; i <= 7_000; i++) {
-            RawConnection silent = new RawConnection(server.url());
-            connections.add(silent);
-            silent.send("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 65536\r\n\r\n");
+            begin("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 65536\r\n\r\n");
             if (i % 500 == 0) {
                 try (RawConnection other = new RawConnection(server.url())) {
                     other.send(RawConnection.request(

@@ -129,7 +129,7 @@ public final class Exchange implements AsyncListener {
             return true;
         }
         AsyncContext context = startAsync();
-        awaitClient(limits.senders());
+        awaitClient(limits.senders(), 0);
         in.setReadListener(new BodyReader(in, () -> {
             stopAwaitingClient();
             context.dispatch("/"); // the path does not matter: the filter goes on with the original request
@@ -348,15 +348,15 @@ public final class Exchange implements AsyncListener {
         onClose.forEach(Runnable::run);
     }
 
-    private void awaitClient(SlowClients others) {
+    private void awaitClient(SlowClients others, long responseBytes) {
         waitingIn = others;
-        others.add(this);
+        others.add(this, responseBytes);
     }
 
     /** Starts the deadline for the current part of a streamed response, unless it has been started. */
     void awaitReader(AsyncContext streaming) {
         async = streaming;
-        awaitClient(limits.readers());
+        awaitClient(limits.readers(), 0);
     }
 
     void stopAwaitingClient() {
@@ -473,7 +473,7 @@ public final class Exchange implements AsyncListener {
                 }
             }
             if (!cut && !delivered) {
-                awaitClient(limits.readers());
+                awaitClient(limits.readers(), bytes.length);
             }
         }
 
@@ -483,7 +483,7 @@ public final class Exchange implements AsyncListener {
             if (body.isTooLong() && !in.isFinished()) {
                 stopAwaitingClient();
                 waitingIn = limits.senders();
-                limits.senders().add(Exchange.this, MAX_DISCARD);
+                limits.senders().add(Exchange.this, 0, MAX_DISCARD);
                 in.setReadListener(new BodyReader(in, context::complete));
             } else {
                 context.complete();
