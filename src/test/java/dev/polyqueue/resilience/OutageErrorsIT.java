@@ -1,7 +1,9 @@
 package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
@@ -10,8 +12,10 @@ import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -49,6 +53,31 @@ class OutageErrorsIT {
                         .matches(
                                 "\\{\"__type\":\"com\\.amazon[a-z.]*#ServiceUnavailable\",\"message\":\"[\\w .,;:'-]+\"}");
             });
+        }
+    }
+
+    /** A scrape reads its meters in hash order. In the worst order, the queues come between the two ages. */
+    @Test
+    void scrapesReportTheOutageBeforePrometheusGivesUp() {
+        TestDatabase database = TestPostgres.newDatabase();
+        try (TcpProxy network = TcpProxy.to(database);
+                TestServer server = TestServer.on(network.route(database), "polyqueue.metrics.refresh=0s")) {
+            network.close();
+            Runnable worstOrder = () -> Stream.of(
+                            "metrics/polyqueue.database.oldest.xmin.age",
+                            "prometheus?includedNames=polyqueue_queue_messages",
+                            "metrics/polyqueue.database.oldest.transaction.age")
+                    .forEach(path -> assertThat(
+                                    Http.get(server.url() + "/actuator/" + path).statusCode())
+                            .isEqualTo(200));
+
+            // A busy machine gets another try, but only after the earlier queries have ended.
+            await().pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(
+                                    CompletableFuture.allOf(Background.run(worstOrder), Background.run(worstOrder)))
+                            .succeedsWithin(Duration.ofSeconds(10)));
+            await().until(() -> Clients.gauge(server.url(), "polyqueue_database_available") == 0);
         }
     }
 

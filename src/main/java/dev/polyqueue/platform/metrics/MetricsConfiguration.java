@@ -108,7 +108,9 @@ class MetricsConfiguration {
 
     @Bean
     MeterBinder databaseMeters(DatabaseStatus status, DatabaseStatistics database, Clock clock) {
-        ScrapeQuery<OldestAges> ages = new ScrapeQuery<>(() -> OldestAges.read(database, clock.now()));
+        // Two gauges share this query, and a scrape must wait for it only once.
+        ScrapeQuery<OldestAges> ages =
+                new ScrapeQuery<>(() -> OldestAges.read(database, clock.now()), ScrapeQuery.SCRAPE_TIMEOUT);
         return registry -> {
             Gauge.builder(
                             "polyqueue.database.oldest.xmin.age",

@@ -27,16 +27,19 @@ final class QueueCollector implements MultiCollector {
 
     /** @param refresh the minimum time between two counts */
     QueueCollector(DepthCache depths, Duration refresh, ReportedQueues reported) {
-        this.depths = new ScrapeQuery<>(() -> depths.snapshot(refresh));
+        this.depths = new ScrapeQuery<>(() -> depths.snapshot(refresh), Duration.ZERO);
         this.reported = reported;
     }
 
     @Override
-    public synchronized MetricSnapshots collect() {
+    public MetricSnapshots collect() {
+        return report(depths.get()); // waits outside the lock, or the waits of concurrent scrapes would add up
+    }
+
+    private synchronized MetricSnapshots report(Optional<DepthCache.Snapshot> snapshot) {
         QueueSeries series = new QueueSeries();
-        Optional<DepthCache.Snapshot> snapshot = depths.get();
         snapshot.ifPresent(counted -> {
-            if (counted.number() != lastNumber) {
+            if (counted.number() > lastNumber) {
                 lastNumber = counted.number();
                 reported.update(counted.depths());
             }
