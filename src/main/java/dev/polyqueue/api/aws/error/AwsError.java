@@ -13,6 +13,7 @@ public enum AwsError {
     NOT_CONVERTIBLE(AwsErrorShape.SERIALIZATION, "%s can not be converted to %s"),
     STRUCTURE_NOT_EXPECTED(AwsErrorShape.SERIALIZATION, "Start of structure or map found where not expected."),
     LIST_NOT_EXPECTED(AwsErrorShape.SERIALIZATION, "Start of list found where not expected"),
+    UNWRAPPED_LIST(AwsErrorShape.SERIALIZATION, "Top level element may not be treated as a list"),
     NOT_BASE64(AwsErrorShape.SERIALIZATION, "The value of %s is not valid base64."),
     TRACE_HEADER_TOO_LONG(AwsErrorShape.INVALID_PARAMETER_VALUE, "The trace header must not be longer than %s bytes."),
     INTERNAL_FAILURE(

@@ -60,9 +60,13 @@ final class ParameterTree {
     /**
      * Binds the parameters to a record, ignoring unknown ones.
      *
-     * @throws AwsException if a value has the wrong type, or a map has two different values for one key
+     * @throws AwsException if a value has the wrong type, a map has two different values for one key, or a list lacks
+     *     the wrapper that the style requires, even an unknown list (SNS contract section 1.2)
      */
     <T> T bind(Class<T> type, QueryStyle style) {
+        if (style == QueryStyle.WRAPPED && children.values().stream().anyMatch(ParameterTree::isList)) {
+            throw AwsError.UNWRAPPED_LIST.exception();
+        }
         Structure structure = Structure.of(type);
         List<@Nullable Object> values = new ArrayList<>(structure.members().size());
         for (Member member : structure.members()) {
@@ -163,7 +167,8 @@ final class ParameterTree {
     private List<ParameterTree> elements(Member member, QueryStyle style) {
         ParameterTree node = children.getOrDefault(member.queryName(), children.get(member.name()));
         if (node != null && style == QueryStyle.WRAPPED) {
-            node = node.children.get(QueryStyle.itemName(member));
+            // Some clients wrap a map like a list (SNS contract section 1.2).
+            node = node.children.getOrDefault(QueryStyle.itemName(member), node.children.get("member"));
         }
         if (node == null) {
             return List.of();
@@ -179,6 +184,10 @@ final class ParameterTree {
             elements.add(0, node);
         }
         return elements;
+    }
+
+    private boolean isList() {
+        return children.keySet().stream().anyMatch(ParameterTree::isNumber);
     }
 
     private static boolean isNumber(String name) {

@@ -84,7 +84,7 @@ public final class QueryParameters {
     /**
      * Binds the parameters to a record, ignoring unknown ones.
      *
-     * @throws AwsException if a value has the wrong type, or a map has two different values for one key
+     * @throws AwsException as {@link ParameterTree#bind}
      * @throws RuntimeException as {@link TreeBudget#reserve}
      */
     public <T> T bind(Class<T> type, QueryStyle style) {

@@ -31,6 +31,9 @@ public final class MnsPushRequests {
             .withZone(ZoneOffset.UTC);
     private static final String DEFAULT_PATH = "/notifications";
 
+    /** Spelled as MNS does, because the Java SDK's sample endpoint looks it up case-sensitively. */
+    private static final String CONTENT_MD5 = "Content-md5";
+
     private MnsPushRequests() {}
 
     /** @param now epoch milliseconds */
@@ -44,7 +47,7 @@ public final class MnsPushRequests {
         byte[] body = notification.body(format);
         String certificate = push.publication().draft().origin() + CERTIFICATE_PATH;
         Map<String, String> headers = new TreeMap<>();
-        headers.put("Content-MD5", Digest.contentMd5(body));
+        headers.put(CONTENT_MD5, Digest.contentMd5(body));
         headers.put("Content-Type", format.contentType());
         headers.put("Date", DATE.format(Instant.ofEpochMilli(now)));
         headers.put("User-Agent", "Aliyun Notification Service Agent");
@@ -76,7 +79,7 @@ public final class MnsPushRequests {
         return String.join(
                 "\n",
                 "POST",
-                headers.get("Content-MD5"),
+                headers.get(CONTENT_MD5),
                 headers.get("Content-Type"),
                 headers.get("Date"),
                 mnsHeaders,

@@ -39,8 +39,11 @@ public record SubscribeRequest(
 
     private static final Subscription.Definition DEFAULTS = new Subscription.Definition(RetrySchedule.BACKOFF, null);
 
-    /** Region and account are ignored: clients derive them from the server's address (contract section 1.2). */
-    private static final Pattern QUEUE = Pattern.compile("acs:mns:[^:/]*:[^:/]*:/?queues/([A-Za-z0-9][A-Za-z0-9-]*)");
+    /**
+     * Region and account are ignored: clients derive them from the server's address (contract section 1.2). The PHP
+     * SDK's can include the port and the path.
+     */
+    private static final Pattern QUEUE = Pattern.compile("acs:mns:[^:]*:.*:/?queues/([A-Za-z0-9][A-Za-z0-9-]*)");
 
     /** MNS documents no limit. Web servers refuse much longer URLs. */
     private static final int MAX_ENDPOINT_CHARS = 4_096;

@@ -9,12 +9,18 @@ import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.ServerPair;
+import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesServerPair;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
+import java.io.InputStreamReader;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -193,6 +199,25 @@ class HttpPushIT {
                                 .formatHex(MessageDigest.getInstance("MD5")
                                         .digest(post.body().getBytes(StandardCharsets.UTF_8)))
                                 .getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** Reads from a socket, because Java's HTTP server changes the case of header names. */
+    @Test
+    @Contract(value = "4.5", evidence = Evidence.OBSERVED)
+    void headersAreSpelledAsTheSampleEndpointExpects() throws Exception {
+        try (ServerSocket endpoint = new ServerSocket(ServerProcess.freePort())) {
+            topic.subscribe("sample", "http://127.0.0.1:" + endpoint.getLocalPort(), NotifyContentFormat.XML);
+            topic.publish("x", "red");
+
+            endpoint.setSoTimeout(Patience.MILLIS);
+            try (Socket push = endpoint.accept()) {
+                push.setSoTimeout(Patience.MILLIS);
+                var request = new BufferedReader(new InputStreamReader(push.getInputStream(), StandardCharsets.UTF_8));
+                assertThat(request.lines().takeWhile(line -> !line.isEmpty()).map(line -> line.replaceFirst(":.*", "")))
+                        .contains("Authorization", "Content-md5", "Content-Type", "Date", "x-mns-signing-cert-url");
+                push.getOutputStream().write("HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            }
+        }
     }
 
     /** Verifies a signature as Alibaba's documentation tells receivers to do it. */

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
 import software.amazon.awssdk.services.sts.model.StsException;
@@ -233,5 +234,46 @@ class WireIT {
                 .map(accepted -> http.send(signedRequest("sns", publish).header("Accept", accepted))
                         .body())
                 .allMatch(body -> body.contains("<PublishResponse"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Publish&Message=m&MessageAttributes.1.Name=k&MessageAttributes.1.Value.DataType=String",
+                "Publish&Message=m&MessageAttribute.0.Name=k",
+                "CreateTopic&Name=flat&Attributes.1.key=DisplayName&Attributes.1.value=v",
+                "CreateTopic&Name=flat&Tags.1.Key=k&Tags.1.Value=v"
+            })
+    @Contract(value = "1.2", evidence = Evidence.REPORTED)
+    void aListOrMapWithoutItsWrapperIsMalformed(String action) {
+        Answer answer = signed("sns", "TopicArn=" + sns.topic() + "&Action=" + action);
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.xml("Code")).isEqualTo("MalformedInput");
+        assertThat(answer.xml("Message")).isEqualTo("Top level element may not be treated as a list");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"entry", "member"})
+    @Contract(value = "1.2", evidence = Evidence.ASSUMED)
+    void attributesInABatchAreDeliveredWithEitherWrapperAndRefusedWithoutOne(String wrapper) {
+        String topic = sns.topic();
+        String queue = sns.queue();
+        signed("sns", "Action=Subscribe&Protocol=sqs&TopicArn=" + topic + "&Endpoint=" + queue);
+        String form = "Action=PublishBatch&TopicArn=" + topic
+                + "&#.Id=a&#.Message=m&#.@.Name=k&#.@.Value.DataType=String&#.@.Value.StringValue=red"
+                        .replace("#", "PublishBatchRequestEntries.member.1");
+
+        assertThat(signed("sns", form.replace("@", "MessageAttributes.1")).xml("Code"))
+                .isEqualTo("MalformedInput");
+        signed("sns", form.replace("@", "MessageAttributes." + wrapper + ".1"));
+
+        assertThat(sns.sqs
+                        .receiveMessage(receive -> receive.queueUrl(sns.url(queue))
+                                .maxNumberOfMessages(10)
+                                .waitTimeSeconds(20))
+                        .messages())
+                .singleElement()
+                .satisfies(message -> assertThat(message.body()).contains("\"red\""));
     }
 }
