@@ -193,12 +193,28 @@ export class QueueScreen extends Component {
         : h(MessagePanel, { key: route.message, api, route, queue, clock, group: this.group(), changed: this.changed });
   }
 
+  /**
+   * Shows the identifiers that a client needs to read the messages on this page.
+   *
+   * @param {Queue} queue
+   */
+  identifiers(queue) {
+    const { kind, text } = queueAddress(queue);
+    if (!this.isGroupPage()) {
+      return span({ class: 'address' }, code(text), copyButton(text, `Copy ${kind}`));
+    }
+    const group = this.group();
+    return [
+      ['Queue ID', group.deadLettersOf ? `${text}-dlq` : text],
+      ['Consumer group ID', ownerOf(queue, group).id],
+    ].map(([name, id]) => span({ class: 'identifier' }, `${name} `, code(id), copyButton(id, `Copy ${name}`)));
+  }
+
   /** @param {Queue} queue */
   heading(queue) {
     const { api, account, region, name, fifo, sources, deadLetterQueue, redrive, visible } = queue;
     const sibling = (other) => address({ queue: { api, account, region, key: other } });
     const { result } = this.state;
-    const { kind, text: url } = queueAddress(queue);
     const overview = address({ queue, filters: { view: queue.consumerGroupCount > 1 ? 'groups' : '' } });
     const isMoving = redrive && (redrive.status === 'RUNNING' || redrive.status === 'CANCELLING');
     return [
@@ -215,7 +231,7 @@ export class QueueScreen extends Component {
             fifo && span({ class: 'tag' }, 'FIFO'),
           ),
           small(
-            span({ class: 'address' }, code(url), copyButton(url, `Copy ${kind}`)),
+            this.identifiers(queue),
             `${account} · ${region}`,
             this.deadLetterLink(queue),
             deadLetterQueue &&

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.RawTopicMessage;
 import dev.polyqueue.admin.testtools.CreatedAccount;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What the console shows of OCI's consumer groups and MNS's tags and statuses. */
 @Slow
@@ -151,10 +156,8 @@ class FiltersBrowserIT {
     void aGroupsOcidCanBeCopied() {
         openQueue("expenses");
         pages.see(By.linkText("Consumer groups")).click();
-        pages.browser.driver().executeScript("navigator.clipboard.writeText = async text => { window.copied = text; }");
-        pages.see(By.cssSelector("[aria-label='Copy OCID for large']")).click();
 
-        String copied = String.valueOf(pages.browser.driver().executeScript("return window.copied"));
+        String copied = copy("OCID for large");
         assertThat(copied).startsWith("ocid1.");
         test.put(test.ocid("expenses"), "server", Map.of("amount", "5000"));
         assertThat(test.tools
@@ -162,6 +165,42 @@ class FiltersBrowserIT {
                         .at("/events/0/consumerGroup")
                         .asString(""))
                 .isEqualTo("large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"large", "Primary Consumer Group"})
+    void aGroupsPagesShowTheIdsThatReadTheirMessages(String group) {
+        String queues = QUEUES.replace("Enabled: false}]", "Enabled: true}]\n      deadLetterQueueDeliveryCount: 1");
+        try (CreatedAccount other = CreatedAccount.with(queues)) {
+            other.put(other.ocid("expenses"), "dead", Map.of("amount", "5000"));
+            pages.open("?account=" + other.tools.number);
+            pages.see(By.linkText("expenses")).click();
+            pages.fill("Consumer group", group + " (1)");
+            pages.see(By.xpath("//h1[contains(., '" + group + "')]"));
+            assertThat(receiveWithCopiedIds(other)).containsExactly("dead");
+
+            other.tools.post("clock/advance", "{\"by\": \"1h\"}");
+            other.put(other.ocid("expenses"), "live", Map.of("amount", "5000"));
+            pages.see(By.cssSelector(".heading small a")).click();
+            pages.see(By.xpath("//h1[contains(., '-dlq')]"));
+            pages.see(By.linkText("dead"));
+            pages.picture("dead-letter-ids");
+            assertThat(receiveWithCopiedIds(other)).containsExactly("dead");
+        }
+    }
+
+    private static List<String> receiveWithCopiedIds(CreatedAccount from) {
+        String path = "/20210201/queues/" + copy("Queue ID") + "/messages?limit=10&consumerGroupId="
+                + copy("Consumer group ID");
+        var response = Http.send(
+                Http.request(TestServer.shared().url() + path).header("Authorization", from.ociAuthorization()));
+        return JsonMapper.shared().readTree(response.body()).findValuesAsString("content");
+    }
+
+    private static String copy(String name) {
+        pages.browser.driver().executeScript("navigator.clipboard.writeText = async text => { window.copied = text; }");
+        pages.see(By.cssSelector("[aria-label='Copy " + name + "']")).click();
+        return String.valueOf(pages.browser.driver().executeScript("return window.copied"));
     }
 
     @Test

@@ -51,7 +51,7 @@ public final class CreatedAccount implements AutoCloseable {
         return on(TestServer.shared(), queueFile);
     }
 
-    static CreatedAccount on(TestServer server, String queueFile) {
+    public static CreatedAccount on(TestServer server, String queueFile) {
         return new CreatedAccount(server, TestAccount.on(server).post("accounts", body(queueFile)));
     }
 
@@ -80,6 +80,11 @@ public final class CreatedAccount implements AutoCloseable {
 
     public String ocid(String name) {
         return queue("OCI", name).path("id").stringValue();
+    }
+
+    /** The header that selects this account in a request to OCI Queue that no SDK sends. */
+    public String ociAuthorization() {
+        return "Signature keyId=\"" + view.path("tenancyId").stringValue() + "/user/key\"";
     }
 
     private JsonNode queue(String api, String name) {
@@ -113,7 +118,7 @@ public final class CreatedAccount implements AutoCloseable {
                 .build());
     }
 
-    List<GetMessage> receive(String ocid) {
+    public List<GetMessage> receive(String ocid) {
         return oci.getMessages(GetMessagesRequest.builder()
                         .queueId(ocid)
                         .timeoutInSeconds(0)
