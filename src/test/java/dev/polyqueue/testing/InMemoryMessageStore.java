@@ -252,6 +252,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
                 return Settled.GONE;
             }
             stored.visibleAt = clock.now() + change.timeoutMillis();
+            stored.receiveCount -= change.takesBackReceive() ? 1 : 0;
             return Settled.moved(change.receipt().hiddenUntil(stored.visibleAt));
         });
     }

@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.MessageRelease;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -104,8 +105,8 @@ public final class AwsCaller implements AwsPrincipal {
     }
 
     /** See {@link ApiCall#ifUndelivered}. */
-    public void ifUndelivered(long bytes, Runnable undo) {
-        call.ifUndelivered(bytes, undo);
+    public void ifUndelivered(long bytes, MessageRelease release) {
+        call.ifUndelivered(bytes, release);
     }
 
     @Override

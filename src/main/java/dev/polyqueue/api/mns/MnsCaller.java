@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.MessageRelease;
 import dev.polyqueue.security.keys.Rights;
 
 /** The caller of an MNS request. Controller methods take it as an argument. */
@@ -91,7 +92,7 @@ public final class MnsCaller {
      *
      * @param bytes the approximate response size
      */
-    public void ifUndelivered(long bytes, Runnable undo) {
-        call.ifUndelivered(bytes, undo);
+    public void ifUndelivered(long bytes, MessageRelease release) {
+        call.ifUndelivered(bytes, release);
     }
 }

@@ -2,6 +2,7 @@ package dev.polyqueue.api.oci;
 
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.platform.dispatch.CallEntries;
+import dev.polyqueue.platform.dispatch.MessageRelease;
 import dev.polyqueue.security.keys.Rights;
 
 /** The caller of an OCI Queue request. Controller methods take it as an argument. */
@@ -24,7 +25,7 @@ public interface OciCaller extends Caller {
      *
      * @param bytes the approximate response size
      */
-    void ifUndelivered(long bytes, Runnable undo);
+    void ifUndelivered(long bytes, MessageRelease release);
 
     /** Collects the per-message outcomes of a batch or a receive. */
     CallEntries entries();

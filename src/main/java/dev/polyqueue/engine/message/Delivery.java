@@ -1,12 +1,27 @@
 package dev.polyqueue.engine.message;
 
+import java.util.List;
+
 /**
  * A message as delivered to a consumer. A row of the table {@code delivery} is a {@code DeliveryRow} instead.
  *
  * @param receipt proof of this receive, needed to delete the message or to change its visibility
  * @param firstReceivedAt epoch milliseconds of the first receive ever
+ * @param alwaysCounts whether the receive counts even if its response is never sent, because it repeats an earlier
+ *     attempt or an injected fault has hit it
  */
-public record Delivery(Message message, Receipt receipt, long firstReceivedAt) {
+public record Delivery(Message message, Receipt receipt, long firstReceivedAt, boolean alwaysCounts) {
+
+    public Delivery(Message message, Receipt receipt, long firstReceivedAt) {
+        this(message, receipt, firstReceivedAt, false);
+    }
+
+    /** Copies deliveries, and sets {@link #alwaysCounts}. */
+    public static List<Delivery> counted(List<Delivery> deliveries) {
+        return deliveries.stream()
+                .map(each -> new Delivery(each.message, each.receipt, each.firstReceivedAt, true))
+                .toList();
+    }
 
     /** How often the message has been received, including this time. */
     public int receiveCount() {

@@ -193,11 +193,9 @@ public abstract class ApiCall {
      *
      * @param bytes the approximate size of the rendered result, which counts against the memory budget until it is
      *     rendered
-     * @param undo makes the messages visible again; called if the client does not get the whole response. Must not
-     *     block
      */
-    public final void ifUndelivered(long bytes, Runnable undo) {
-        claimed = new ClaimedMessages(request.exchange(), bytes, undo);
+    public final void ifUndelivered(long bytes, MessageRelease release) {
+        claimed = new ClaimedMessages(request.exchange(), notes(), bytes, release);
     }
 
     final boolean holdsMessages() {

@@ -11,6 +11,8 @@ final class ClaimedMessages {
 
     /** The fate of the result. */
     enum Outcome {
+        /** It has not been rendered. If the exchange ends now, the client has seen none of it. */
+        UNSENT,
         /** It is sent, which can still fail. */
         SENT,
         /** The client gets an error instead. */
@@ -22,15 +24,17 @@ final class ClaimedMessages {
     }
 
     private final Reservation memory;
-    private volatile Outcome outcome = Outcome.WITHHELD;
+    private volatile Outcome outcome = Outcome.UNSENT;
 
     /** @param bytes count against the memory budget until there is a response, which then counts instead */
-    ClaimedMessages(Exchange exchange, long bytes, Runnable undo) {
+    ClaimedMessages(Exchange exchange, CallNotes notes, long bytes, MessageRelease release) {
         this.memory = exchange.budget().reserve(bytes);
         exchange.whenClosed(() -> {
             memory.close();
-            if (outcome == Outcome.WITHHELD || outcome == Outcome.SENT && !exchange.isDelivered()) {
-                undo.run();
+            if (outcome == Outcome.UNSENT) {
+                release.run(notes.faultId() == null);
+            } else if (outcome == Outcome.WITHHELD || outcome == Outcome.SENT && !exchange.isDelivered()) {
+                release.run(false);
             }
         });
     }

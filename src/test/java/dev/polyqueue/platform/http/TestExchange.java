@@ -50,4 +50,9 @@ public final class TestExchange {
     public @Nullable String responseHeader(String name) {
         return response.header(name);
     }
+
+    /** Ends the exchange of the latest {@link #request}, as if its client had left. */
+    public void close() {
+        Exchange.of(request).close();
+    }
 }

@@ -157,7 +157,7 @@ public final class DuplicateStore implements AccountState {
                 Math.max(now, receipt.receivedAt() + 1),
                 receipt.sentAt(),
                 receipt.messageGroup());
-        return new Delivery(first.message(), own, first.firstReceivedAt());
+        return new Delivery(first.message(), own, first.firstReceivedAt(), true);
     }
 
     /** Maps a duplicate's receipt to the original receipt, which the store recognizes; null for any other receipt. */

@@ -120,14 +120,16 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
 
     /**
      * Records the messages of a receive that a duplicate or reorder fault has hit, so that {@link #thatHit} finds the
-     * fault.
+     * fault. Returns the deliveries to pass on instead.
      */
-    void delivered(Fault fault, List<Delivery> messages) {
-        if (messages.isEmpty()) {
+    List<Delivery> delivered(Fault fault, List<Delivery> messages) {
+        List<Delivery> counted = Delivery.counted(messages);
+        if (counted.isEmpty()) {
             fault.answered(); // the receive keeps waiting, and cannot be identified later
         } else {
-            byDelivery.put(messages.get(0), fault);
+            byDelivery.put(counted.get(0), fault);
         }
+        return counted;
     }
 
     /** A mapping's receive is no request, whose end the journal would report. */

@@ -82,23 +82,24 @@ final class FaultyDeliveryStore implements DeliveryStore {
     private CompletableFuture<List<List<Delivery>>> claim(ClaimRequest request) {
         List<Delivery> again = duplicates.take(request);
         return again.isEmpty()
-                ? late.claim(request).thenApply(deliveriesByReceiver -> repeat(deliveriesByReceiver, request))
+                ? late.claim(request)
+                        .thenApply(claimed -> claimed.stream()
+                                .map(each -> repeat(each, request))
+                                .toList())
                 : CompletableFuture.completedFuture(List.of(again));
     }
 
     /**
      * Records duplicates of the claimed messages if a fault hits. Must be called before anyone can delete the messages.
      */
-    private List<List<Delivery>> repeat(List<List<Delivery>> deliveriesByReceiver, ClaimRequest request) {
-        for (List<Delivery> deliveries : deliveriesByReceiver) {
-            Fault fault = deliveries.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request);
-            if (fault != null) {
-                duplicates.add(fault, request.queue().account(), deliveries);
-                faults.delivered(fault, deliveries);
-                wake(request, fault.delay());
-            }
+    private List<Delivery> repeat(List<Delivery> deliveries, ClaimRequest request) {
+        Fault fault = deliveries.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request);
+        if (fault == null) {
+            return deliveries;
         }
-        return deliveriesByReceiver;
+        duplicates.add(fault, request.queue().account(), deliveries);
+        wake(request, fault.delay());
+        return faults.delivered(fault, deliveries);
     }
 
     /** Wakes the waiting receivers after a delay, so that they get the messages that were held back. */

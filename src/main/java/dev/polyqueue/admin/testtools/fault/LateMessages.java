@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.DeliveryStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -133,8 +134,12 @@ final class LateMessages {
     }
 
     private List<List<Delivery>> overtake(Fault fault, List<List<Delivery>> deliveriesByReceiver) {
-        faults.delivered(fault, deliveriesByReceiver.isEmpty() ? List.of() : deliveriesByReceiver.get(0));
-        return deliveriesByReceiver;
+        List<List<Delivery>> result = new ArrayList<>(deliveriesByReceiver);
+        List<Delivery> first = faults.delivered(fault, result.isEmpty() ? List.of() : result.get(0));
+        if (!first.isEmpty()) {
+            result.set(0, first);
+        }
+        return result;
     }
 
     private static ClaimRequest first(ClaimRequest request) {
@@ -183,8 +188,8 @@ final class LateMessages {
                     @Nullable Receipt receipt = settled.get(0).receipt();
                     return receipt == null // visible again or gone: the clock was moved or the queue purged
                             ? claimNow(request)
-                            : CompletableFuture.completedFuture(
-                                    List.of(List.of(new Delivery(held.message(), receipt, held.firstReceivedAt()))));
+                            : CompletableFuture.completedFuture(List.of(
+                                    List.of(new Delivery(held.message(), receipt, held.firstReceivedAt(), true))));
                 });
     }
 }

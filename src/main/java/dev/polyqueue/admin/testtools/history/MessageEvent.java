@@ -35,7 +35,7 @@ public record MessageEvent(
         @Nullable String detail) {
 
     /** The detail of a {@code released} event that {@link #takesBackReceive}. */
-    static final String RECEIVE_TAKEN_BACK = "it never reached the function, so the receive does not count";
+    static final String RECEIVE_TAKEN_BACK = "it never reached a consumer, so the receive does not count";
 
     /** The detail of a {@code released} event that no consumer has caused. */
     static final String RELEASED_IN_CONSOLE = "by a user of the console";
@@ -53,7 +53,7 @@ public record MessageEvent(
         return type.isLate() && detail != null && !detail.endsWith(CLOCK_MOVED) && !detail.endsWith(FAULT_INJECTED);
     }
 
-    /** Whether a trigger has released the message unseen, which cancels its latest {@code received} event. */
+    /** Whether the server has released the message unseen, which cancels its latest {@code received} event. */
     public boolean takesBackReceive() {
         return type == EventType.RELEASED && RECEIVE_TAKEN_BACK.equals(detail);
     }

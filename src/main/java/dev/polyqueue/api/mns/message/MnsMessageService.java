@@ -20,7 +20,6 @@ import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
-import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,8 +37,6 @@ import org.springframework.stereotype.Service;
  */
 @Service
 public class MnsMessageService {
-
-    private static final FailureLog failures = new FailureLog(MnsMessageService.class);
 
     /** The approximate size of the XML markup around a received message. */
     private static final int MARKUP_BYTES = 512;
@@ -162,7 +159,8 @@ public class MnsMessageService {
             if (deliveries.isEmpty()) {
                 throw MnsErrors.noMessage();
             }
-            caller.ifUndelivered(responseBytes(deliveries), () -> makeVisibleAgain(queue, deliveries));
+            caller.ifUndelivered(
+                    responseBytes(deliveries), unsent -> messages.release(queue, deliveries, ReceiptRule.ONCE, unsent));
             return deliveries.stream()
                     .map(delivery -> ReceivedMessage.of(delivery, receiptProcessor.handle(delivery.receipt())))
                     .toList();
@@ -174,15 +172,6 @@ public class MnsMessageService {
                 .map(Delivery::message)
                 .mapToLong(message -> MARKUP_BYTES + MessageContent.size(message.body(), message.attributes()))
                 .sum();
-    }
-
-    private void makeVisibleAgain(Queue queue, List<Delivery> deliveries) {
-        List<VisibilityChange> changes = deliveries.stream()
-                .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
-                .toList();
-        failures.watch(
-                messages.changeVisibility(queue, changes, ReceiptRule.ONCE),
-                "Cannot make undelivered messages visible again");
     }
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */

@@ -19,7 +19,6 @@ import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,8 +33,6 @@ import org.springframework.stereotype.Service;
  */
 @Service
 class OciMessageService {
-
-    private static final FailureLog failures = new FailureLog(OciMessageService.class);
 
     static final int MAX_VISIBILITY_SECONDS = 43_200;
 
@@ -90,7 +87,9 @@ class OciMessageService {
         return messages.receive(options.toReceive(source, caller)).thenApply(deliveries -> {
             caller.entries().received(deliveries);
             if (!deliveries.isEmpty()) {
-                caller.ifUndelivered(size(deliveries), () -> makeVisibleAgain(source, deliveries));
+                caller.ifUndelivered(
+                        size(deliveries),
+                        unsent -> messages.release(source.engineQueue(), deliveries, ReceiptRule.LATEST, unsent));
             }
             metrics.countGet(source.queue(), deliveries.size());
             return new GetMessages(deliveries.stream()
@@ -108,15 +107,6 @@ class OciMessageService {
             }
         }
         return bytes;
-    }
-
-    private void makeVisibleAgain(OciConsumerGroup source, List<Delivery> deliveries) {
-        List<VisibilityChange> changes = deliveries.stream()
-                .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
-                .toList();
-        failures.watch(
-                messages.changeVisibility(source.engineQueue(), changes, ReceiptRule.LATEST),
-                "Cannot make undelivered messages visible again");
     }
 
     CompletableFuture<UpdatedMessage> update(

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,10 +49,21 @@ final class SettleJob extends MessageJob<List<Settled>> {
     Stream<Settlement> settlements(Times times) {
         long now = times.of(queue.account());
         return changes == null
-                ? receipts.stream().map(receipt -> new Settlement(receipt, rule, null, false, now))
+                ? receipts.stream().map(receipt -> new Settlement(receipt, rule, null, false, false, now))
                 : changes.stream()
                         .map(change -> new Settlement(
-                                change.receipt(), rule, change.timeoutMillis(), change.takesBackReceive(), now));
+                                change.receipt(),
+                                rule,
+                                change.timeoutMillis(),
+                                change.takesBackReceive(),
+                                keepsPosition(change),
+                                now));
+    }
+
+    /** A released OCI message keeps its place in its channel, even if its receive is taken back under another rule. */
+    private boolean keepsPosition(VisibilityChange change) {
+        return rule == ReceiptRule.LATEST
+                || change.takesBackReceive() && queue.settings().bucketing() == Bucketing.CHANNEL;
     }
 
     @Override

@@ -54,7 +54,7 @@ public class ReceiveAttemptStore {
             return new Attempt.NotRepeatable();
         }
         List<Settlement> changes = receipts.stream()
-                .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, now))
+                .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, false, now))
                 .toList();
         deliveries.hideInFlight(changes, change -> now + timeoutMillis);
         messageGroups.updateHeads(keys, now);
@@ -64,7 +64,8 @@ public class ReceiveAttemptStore {
                 .mapToObj(i -> new Delivery(
                         untouched.get(i).message(),
                         receipts.get(i),
-                        untouched.get(i).firstReceivedAt()))
+                        untouched.get(i).firstReceivedAt(),
+                        true))
                 .toList());
     }
 }

@@ -328,7 +328,7 @@ final class WaitList {
         }
     }
 
-    /** If the receive was canceled meanwhile, its messages become visible again. */
+    /** If the receive was canceled meanwhile, it does not count, and its messages become visible again. */
     private void answer(Receiver receiver, List<Delivery> deliveries) {
         synchronized (this) {
             receivers.remove(receiver);
@@ -337,7 +337,7 @@ final class WaitList {
         wakeAlarm.setNoLaterThan(deliveries.get(0).receipt().visibleAt());
         if (!receiver.answer.complete(deliveries)) {
             List<VisibilityChange> releases = deliveries.stream()
-                    .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
+                    .map(delivery -> VisibilityChange.takeBack(delivery.receipt()))
                     .toList();
             long since = clock.now();
             Queue from = queue;
@@ -345,7 +345,7 @@ final class WaitList {
                     .changeVisibility(
                             from,
                             releases,
-                            ReceiptRule.IN_FLIGHT,
+                            ReceiptRule.ONCE,
                             settled -> context.observer.visibilityChanged(from, releases, settled))
                     .thenRun(() -> wake(since));
             failures.watch(released, "Cannot make undelivered messages visible again");

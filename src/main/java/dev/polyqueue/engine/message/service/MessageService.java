@@ -31,6 +31,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -51,6 +52,8 @@ import org.springframework.stereotype.Service;
  */
 @Service
 public class MessageService implements ApplicationListener<PayloadApplicationEvent<DeadLettersMovedEvent>> {
+
+    private static final FailureLog failures = new FailureLog(MessageService.class);
 
     private static final int MAX_TRIES = 10;
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
@@ -238,6 +241,28 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                                 .ifPresent(group -> receivers.wakeAt(queue, group, receipt.bucket(), visibleAt));
                     }
                 });
+    }
+
+    /**
+     * Makes the messages of an undelivered response visible again, so that another receiver gets them at once (SQS
+     * contract section 5.3). A failure is only logged, because they also return when their visibility timeout ends.
+     *
+     * @param rule applies if the receive counts
+     * @param unsent whether it is certain that no part of the response was sent. The receive is then taken back, unless
+     *     it {@linkplain Delivery#alwaysCounts always counts} or its messages are no longer in flight
+     */
+    public void release(Queue queue, List<Delivery> deliveries, ReceiptRule rule, boolean unsent) {
+        long now = clocks.now(queue.account());
+        boolean unseen = unsent
+                && deliveries.stream()
+                        .noneMatch(each -> each.alwaysCounts() || ReceiptRule.ONCE.hasExpired(each.receipt(), now));
+        List<VisibilityChange> changes = deliveries.stream()
+                .map(Delivery::receipt)
+                .map(receipt -> unseen ? VisibilityChange.takeBack(receipt) : new VisibilityChange(receipt, 0))
+                .toList();
+        failures.watch(
+                changeVisibility(queue, changes, unseen ? ReceiptRule.ONCE : rule),
+                "Cannot make undelivered messages visible again");
     }
 
     private <T> CompletableFuture<List<Settled>> settle(

@@ -10,10 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeoutMillis the new visibility timeout, or null to delete
  * @param takesBackReceive see {@code VisibilityChange.takeBack}
+ * @param keepsPosition whether a timeout of 0 returns the message to its original position (OCI contract 3.3)
  * @param now the time of the queue's account, in epoch milliseconds
  */
 public record Settlement(
-        Receipt receipt, ReceiptRule rule, @Nullable Long timeoutMillis, boolean takesBackReceive, long now) {
+        Receipt receipt,
+        ReceiptRule rule,
+        @Nullable Long timeoutMillis,
+        boolean takesBackReceive,
+        boolean keepsPosition,
+        long now) {
 
     public boolean deletes() {
         return timeoutMillis == null;
@@ -22,13 +28,12 @@ public record Settlement(
     /**
      * Returns the time until which a visibility change hides the message.
      *
-     * <p>With {@link ReceiptRule#LATEST}, a timeout of 0 returns the message to its original position in the queue (OCI
-     * contract 3.3). With {@link ReceiptRule#needsInFlight}, the result always differs from the time in the receipt,
-     * because the change must invalidate the receipt.
+     * <p>With {@link ReceiptRule#needsInFlight}, the result always differs from the time in the receipt, because the
+     * change must invalidate the receipt.
      */
     public long hiddenUntil() {
         long until = now + Objects.requireNonNull(timeoutMillis);
-        if (until == now && rule == ReceiptRule.LATEST) {
+        if (until == now && keepsPosition) {
             return Math.min(receipt.sentAt(), now); // a test may have set the clock back since
         }
         return until == receipt.visibleAt() && rule.needsInFlight() ? until + 1 : until;

@@ -561,6 +561,7 @@ class WaitListTest {
             claim.succeed();
             store.runClaims();
             assertThat(bodies(next)).containsExactly("a");
+            assertThat(next.join().get(0).receiveCount()).isEqualTo(1);
         }
 
         @Test

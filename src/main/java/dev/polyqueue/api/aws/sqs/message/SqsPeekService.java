@@ -50,7 +50,8 @@ class SqsPeekService {
         long bytes = found.stream()
                 .mapToLong(each -> ReceivedMessage.renderedBytes(each.message()))
                 .sum();
-        caller.ifUndelivered(bytes, () -> {}); // nothing is claimed, but the result counts against the memory budget
+        // Nothing is claimed, but the result counts against the memory budget.
+        caller.ifUndelivered(bytes, unsent -> {});
         return ReceiveMessageResult.of(
                 queue.isFifo() ? found : visibleFirst(found, now), browsed -> shown(queue, browsed, now));
     }

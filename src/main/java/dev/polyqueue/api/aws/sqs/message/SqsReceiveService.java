@@ -10,10 +10,8 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -26,8 +24,6 @@ import org.springframework.stereotype.Service;
 /** Claims messages for a receiver, and returns them with the requested attributes. */
 @Service
 class SqsReceiveService {
-
-    private static final FailureLog failures = new FailureLog(SqsReceiveService.class);
 
     private static final Pattern ATTEMPT_ID = Pattern.compile(Limits.ID);
 
@@ -63,7 +59,10 @@ class SqsReceiveService {
                     inFlight.recordDeliveries(receive, deliveries.size());
                     caller.entries().received(deliveries);
                     if (!deliveries.isEmpty()) {
-                        caller.ifUndelivered(renderedBytes(deliveries), () -> release(queue, deliveries));
+                        // Not SqsReceiptCodec.rule, which would also release a message that someone has claimed since.
+                        caller.ifUndelivered(
+                                renderedBytes(deliveries),
+                                unsent -> messages.release(queue, deliveries, ReceiptRule.IN_FLIGHT, unsent));
                     }
                     return result(request, queue, deliveries);
                 });
@@ -111,16 +110,5 @@ class SqsReceiveService {
             bytes += ReceivedMessage.renderedBytes(delivery.message());
         }
         return bytes;
-    }
-
-    /** Makes the messages visible again, so that another receiver gets them at once (contract section 5.3). */
-    private void release(Queue queue, List<Delivery> deliveries) {
-        List<VisibilityChange> visibleNow = deliveries.stream()
-                .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
-                .toList();
-        // Not SqsReceiptCodec.rule, which would also release a message that another receiver has claimed since.
-        failures.watch(
-                messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT),
-                "Cannot make undelivered messages visible again");
     }
 }
