@@ -32,7 +32,8 @@ save_binaries() {
   mkdir "$binaries" && tar -x --no-same-owner -f "$entry/programs.tar" -C "$binaries"
 }
 
-echo 'Training the server on typical requests, so that containers start faster. This takes two minutes on two cores.'
+echo 'Training the server on typical requests, so that containers start faster. This takes several minutes,' \
+  "or up to $minutes on a busy machine."
 if { save_cache && save_binaries && chmod -R a+rX "$target"; } >"$work/log" 2>&1; then
   exit 0
 fi
