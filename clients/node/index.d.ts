@@ -45,6 +45,11 @@ export interface AccountOptions {
   /** How long a reset waits for in-flight messages. Defaults to POLYQUEUE_RESET_TIMEOUT, or 3 seconds. */
   resetTimeout?: Duration;
   /**
+   * Files and directories, relative to the working directory, that are loaded only once, like installed libraries. The
+   * test and all named handlers use the same copy. A path that does not exist causes a TypeError.
+   */
+  sharedModules?: string | readonly string[];
+  /**
    * The server's URL. If the server requires a login, include an operator's name:password@. Defaults to POLYQUEUE_URL.
    * If neither is set, the client starts a server.
    */
@@ -151,8 +156,8 @@ export interface Polyqueue {
    *
    * The handler is a name such as 'src/billing.handler' (relative to the working directory), a loader, or a function.
    * With a name or a loader, it gets its own copy of the project's modules, as on AWS, and shares installed libraries.
-   * So a spy on the test's copy of a module has no effect on it: patch the module in a loader instead. A function
-   * shares the test's modules.
+   * So a spy on the test's copy of a module has no effect on it: list the module in `sharedModules`, or patch it in a
+   * loader. A function shares the test's modules.
    *
    * The trigger stops when the test ends or you call `reset`. If you attach it outside a test, such as in beforeAll, it
    * lasts until the file's last test ends or you stop it.

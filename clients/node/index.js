@@ -2,7 +2,7 @@
 // index.d.ts documents what is exported.
 
 const { CheckFailed, Polyqueue, triggersOf, unfinishedCalls } = require('./lib/client');
-const { isolate, pointAt } = require('./lib/environment');
+const { isolate, pointAt, restoreKeys } = require('./lib/environment');
 const { shared, mainProcess } = require('./lib/main-context');
 const { beforeJestTests, detectRunner } = require('./lib/runners');
 
@@ -56,6 +56,7 @@ function usePolyqueue(options) {
   runner.install({
     testTimeout: testTimeout(),
     beforeTest() {
+      if (running === 0) restoreKeys(polyqueue);
       running++;
       triggers.setInTest(true);
     },

@@ -15,7 +15,7 @@ const { sdkVariables } = require('./variables');
 const RESPONSE_MILLIS = 120_000;
 const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
 
-const ACCOUNT = ['url', 'queues', 'parameters', 'account', 'resetTimeout'];
+const ACCOUNT = ['url', 'queues', 'parameters', 'account', 'resetTimeout', 'sharedModules'];
 const ACCOUNT_MODES = ['per-test', 'shared', 'default'];
 const COUNT = ['atLeast', 'exactly', 'wait', 'settle', 'allowPending'];
 const EVENT = [
@@ -68,7 +68,7 @@ class Polyqueue {
   #closed = false;
 
   constructor(options) {
-    const { url, queues, parameters, account, resetTimeout } = checked(options, ACCOUNT);
+    const { url, queues, parameters, account, resetTimeout, sharedModules } = checked(options, ACCOUNT);
     if (![undefined, ...ACCOUNT_MODES].includes(account))
       throw new TypeError(`account must be one of ${ACCOUNT_MODES.join(', ')}, not '${account}'`);
     const isDefault = account === 'default';
@@ -84,6 +84,7 @@ class Polyqueue {
         endpoint: this.endpoint,
         call: (...args) => this.#call(...args),
         findVariables: (name) => this.#handlerVariables(name),
+        sharedModules,
       }),
     );
     const created = isDefault

@@ -53,6 +53,12 @@ function pointAt({ sdkEnvironment: environment }) {
   };
 }
 
+/** Sets an account's keys again, because an earlier test or hook may have left its own. The region stays as it is. */
+function restoreKeys({ sdkEnvironment }) {
+  const keys = Object.entries(sdkEnvironment).filter(([name]) => name.includes('ACCESS_KEY'));
+  assign(process.env, Object.fromEntries(keys));
+}
+
 function redirectProcess(variables) {
   const allowQueueHosts = refuseQueueHosts();
   const restore = redirect(mainProcess.env, variables);
@@ -99,4 +105,4 @@ function assign(env, values) {
   return earlier;
 }
 
-module.exports = { assign, isolate, pointAt, withoutReserved };
+module.exports = { assign, isolate, pointAt, restoreKeys, withoutReserved };

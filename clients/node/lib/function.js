@@ -14,6 +14,8 @@ const { turns } = require('./turns');
 const TIMEOUT_SECONDS = 900;
 /** Shorter than a test's default timeout, whose message would say less. */
 const LOAD_SECONDS = 45;
+/** Enough to see which module was loading when a library threw an error. Node's default is 10. */
+const LOAD_FRAMES = 100;
 const CALLBACK_PARAMETERS = 3;
 const EXTENSIONS = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
 
@@ -25,16 +27,18 @@ class LambdaFunction {
   #arn;
   #timeout;
   #server;
+  #listed;
   #warn;
   #handler;
   #running = 0;
 
   /** The first argument is the server's description of the trigger. `server` is that server's host and port. */
-  constructor({ functionName, functionArn, timeoutSeconds }, { owner, variables, server, warn }) {
+  constructor({ functionName, functionArn, timeoutSeconds }, { owner, variables, server, warn, listed = [] }) {
     this.#turn = { owner, name: functionName, variables };
     this.#arn = functionArn;
     this.#timeout = timeoutSeconds ?? TIMEOUT_SECONDS;
     this.#server = server;
+    this.#listed = listed;
     this.#warn = (text) => warn(`The function ${functionName} ${text}`);
   }
 
@@ -45,15 +49,26 @@ class LambdaFunction {
   }
 
   async #loadCopy(handler, seconds) {
-    this.#turn.modules = await ProjectCopy.create();
+    this.#turn.modules = await ProjectCopy.create(this.#listed);
     const load = () => (typeof handler === 'string' ? loadByName(handler) : runLoader(handler));
-    return await turns.take(this.#turn, () => {
+    return await turns.take(this.#turn, async () => {
       let timer;
-      return new Promise((resolve, reject) => {
-        const giveUp = () => reject(new Error(`The function ${this.#turn.name} did not load within ${seconds} s`));
-        timer = setTimeout(giveUp, seconds * 1000).unref();
-        this.#turn.modules.verify().then(load).then(resolve, reject);
-      }).finally(() => clearTimeout(timer));
+      const { stackTraceLimit } = Error;
+      Error.stackTraceLimit = Math.max(stackTraceLimit, LOAD_FRAMES);
+      try {
+        return await new Promise((resolve, reject) => {
+          const giveUp = () => reject(new Error(`The function ${this.#turn.name} did not load within ${seconds} s`));
+          timer = setTimeout(giveUp, seconds * 1000).unref();
+          this.#turn.modules.verify().then(load).then(resolve, reject);
+        });
+      } catch (error) {
+        const advice = this.#turn.modules.explain(error, true);
+        if (advice) append(error, `The function ${this.#turn.name} ${advice}`);
+        throw error;
+      } finally {
+        clearTimeout(timer);
+        Error.stackTraceLimit = stackTraceLimit;
+      }
     });
   }
 
@@ -66,6 +81,10 @@ class LambdaFunction {
       this.#running++;
       try {
         return await this.#call(event, context);
+      } catch (error) {
+        const advice = this.#turn.modules?.explain(error, false);
+        if (advice) this.#warn(advice);
+        throw error;
       } finally {
         this.#running--;
         clearTimeout(timer);
@@ -108,6 +127,16 @@ class LambdaFunction {
   }
 }
 
+/** Some runners print an error's message, and others its stack. Either may be read-only. */
+function append(error, line) {
+  Reflect.set(
+    error,
+    'stack',
+    error.stack.replace(/\n +at /, (frame) => `\n${line}${frame}`),
+  );
+  Reflect.set(error, 'message', `${error.message}\n${line}`);
+}
+
 /** Takes a name such as 'src/orders.handler'. */
 async function loadByName(handler) {
   const suffix = path.extname(handler);
@@ -129,7 +158,10 @@ async function runLoader(loader) {
   const example = "{ load: async () => (await import('./app.js')).handler }";
   if (typeof handler !== 'function') throw new TypeError(`The loader must return the handler, as in ${example}`);
   if (fromLoaders.has(handler))
-    throw new TypeError(`The loader returned a handler that was already loaded. Import it inside, as in ${example}`);
+    throw new TypeError(
+      `The loader returned a handler that was already loaded. Import it inside, as in ${example}.` +
+        ' If its module is in sharedModules, give its name or pass it as a function',
+    );
   fromLoaders.add(handler);
   return handler;
 }

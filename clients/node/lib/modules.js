@@ -2,28 +2,37 @@
 // Gives a function its own copy of the project's modules. Like its variables, they replace the test's during its turns.
 
 const Module = require('node:module');
+const path = require('node:path');
 const { pathToFileURL } = require('node:url');
 const vm = require('node:vm');
+const { MessageChannel } = require('node:worker_threads');
+const { failedModule, parsedEsModules } = require('./loading');
 const { mainGlobal, shared } = require('./main-context');
-const { CANARIES, isProjectModule } = require('./project');
+const { CANARIES, fileOf, isProjectModule } = require('./project');
 const { initialize, resolve } = require('./resolve-hook');
 const { jestState } = require('./runners');
 
-const state = (shared.modules ??= { copies: 0, activeCopy: new Int32Array(new SharedArrayBuffer(4)), hooked: false });
+const state = (shared.modules ??= { copies: 0, activeCopy: new Int32Array(new SharedArrayBuffer(4)) });
 
 const seenCanaries = new WeakSet();
+/** The files of which the test or a function has had a working copy. */
+const loadedFiles = new Set();
+const failedCopies = new Set();
 let foundCaches;
 
 class ProjectCopy {
   #number = ++state.copies;
   /** For each module cache, the entries that are set aside: the test's during a turn, and otherwise this copy's. */
   #setAside;
+  #listed;
 
-  static async create() {
-    return new ProjectCopy(await (foundCaches ??= findCaches()));
+  static async create(listed) {
+    return new ProjectCopy(await (foundCaches ??= findCaches()), listed);
   }
 
-  constructor(caches) {
+  constructor(caches, listed) {
+    this.#listed = listed;
+    state.port?.postMessage([this.#number, listed]);
     this.#setAside = new Map(caches.map((cache) => [cache, []]));
   }
 
@@ -35,20 +44,39 @@ class ProjectCopy {
     );
   }
 
+  /** Notes a failure. Returns advice if it is that of a module's load, although another copy of it has loaded. */
+  explain(error, duringLoad) {
+    const file = failedModule(error, this.#listed);
+    if (file || duringLoad) failedCopies.add(this.#number);
+    if (!file) return undefined;
+    const isWorkingCopy = (each) => each.file === file && !failedCopies.has(each.copy);
+    if (!loadedFiles.has(file) && !parsedEsModules().some(isWorkingCopy)) return undefined;
+    return (
+      `has its own copy of ${path.relative('', file)}. If that module can be loaded only once, list it in` +
+      " usePolyqueue's sharedModules. Don't share it to hide a missing environment variable"
+    );
+  }
+
   enter() {
-    this.#swap();
+    this.#swap(true);
+    state.listed = this.#listed;
     Atomics.store(state.activeCopy, 0, this.#number);
   }
 
   leave() {
-    this.#swap();
+    this.#swap(!failedCopies.has(this.#number));
     Atomics.store(state.activeCopy, 0, 0);
   }
 
-  #swap() {
+  #swap(outgoingWorks) {
     for (const [cache, incoming] of this.#setAside) {
-      const outgoing = [...cache.keys()].filter(isProjectModule).map((key) => [key, cache.get(key)]);
-      for (const [key] of outgoing) cache.delete(key);
+      const outgoing = [...cache.keys()]
+        .filter((key) => isProjectModule(key, this.#listed))
+        .map((key) => [key, cache.get(key)]);
+      for (const [key, module] of outgoing) {
+        if (outgoingWorks && module?.evaluated !== false) loadedFiles.add(fileOf(key));
+        cache.delete(key);
+      }
       for (const [key, module] of incoming) cache.set(key, module);
       this.#setAside.set(cache, outgoing);
     }
@@ -123,11 +151,15 @@ async function sandboxCaches() {
 }
 
 function hookIntoNode() {
-  if (state.hooked) return;
-  state.hooked = true;
-  initialize(state.activeCopy);
+  if (state.port) return;
+  // The latest hook sees a URL last. So let node:test register its own now, rather than with a later test's mock
+  require('node:test').mock.module?.(pathToFileURL(CANARIES[1]).href).restore();
+  const { port1, port2 } = new MessageChannel();
+  const data = { activeCopy: state.activeCopy, port: port2 };
+  state.port = port1;
+  initialize(data);
   if (Module.registerHooks) Module.registerHooks({ resolve });
-  else Module.register('./resolve-hook.js', pathToFileURL(__filename), { data: state.activeCopy });
+  else Module.register('./resolve-hook.js', pathToFileURL(__filename), { data, transferList: [port2] });
   importRequiredEsModules();
 }
 
@@ -137,7 +169,7 @@ function importRequiredEsModules() {
   Module.prototype._compile = function (...args) {
     const [, file, format] = args;
     const copy = Atomics.load(state.activeCopy, 0);
-    if (!copy || !/^module/.test(format) || !isProjectModule(file)) return compile.apply(this, args);
+    if (!copy || !/^module/.test(format) || !isProjectModule(file, state.listed)) return compile.apply(this, args);
     if (!Module.registerHooks)
       throw new Error(`Before Node 22.15, a function cannot require its own copy of ${file}. Use import() instead`);
     compile.call(this, `export * as all from ${JSON.stringify(pathToFileURL(file))}`, `${file}.${copy}`, 'module');

@@ -1,7 +1,7 @@
 'use strict';
 // Tells the project's own modules, of which each function has a copy, from those that everyone shares.
 
-const { existsSync, readFileSync } = require('node:fs');
+const { existsSync, readFileSync, realpathSync } = require('node:fs');
 const path = require('node:path');
 const { fileURLToPath } = require('node:url');
 
@@ -15,15 +15,27 @@ const CANARIES = ['cjs', 'mjs'].map((extension) => path.join(__dirname, `canary/
 /** Every turn asks about every loaded module. */
 const answers = new Map();
 
-/** Takes a module's real path or URL, or any other key of a module cache. */
-function isProjectModule(key) {
-  const file = key.startsWith('file:') ? fileURLToPath(key) : key;
-  if (!answers.has(file)) answers.set(file, path.isAbsolute(file) && !isShared(path.normalize(file)));
-  return answers.get(file);
+/** Turns the sharedModules option into real paths, each with a trailing separator. */
+function listedPaths(sharedModules) {
+  return [sharedModules ?? []].flat().map((each) => {
+    if (!existsSync(each))
+      throw new TypeError(`sharedModules lists ${each}, but ${process.cwd()} has no such file or directory`);
+    return realpathSync(each) + path.sep;
+  });
+}
+
+function fileOf(key) {
+  return key.startsWith('file:') ? fileURLToPath(key) : path.normalize(key);
+}
+
+/** Takes a module's real path or URL, or any other key of a module cache, and the result of listedPaths. */
+function isProjectModule(key, listed) {
+  const file = fileOf(key);
+  if (!answers.has(file)) answers.set(file, path.isAbsolute(file) && !isShared(file));
+  return CANARIES.includes(file) || (answers.get(file) && !listed.some((each) => (file + path.sep).startsWith(each)));
 }
 
 function isShared(file) {
-  if (CANARIES.includes(file)) return false;
   const withSlashes = file.replaceAll(path.sep, '/');
   if (file === CLIENT || path.dirname(file) === __dirname || MOCK_OR_ADDON.test(withSlashes)) return true;
   const [, directory, name] = IN_PACKAGE.exec(withSlashes) ?? [];
@@ -44,4 +56,4 @@ function readJson(file) {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
 }
 
-module.exports = { CANARIES, isProjectModule };
+module.exports = { CANARIES, fileOf, isProjectModule, listedPaths };

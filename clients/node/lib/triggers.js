@@ -3,6 +3,7 @@
 const { URL } = require('node:url');
 const { LambdaFunction } = require('./function');
 const { Listener } = require('./listener');
+const { listedPaths } = require('./project');
 const { turns } = require('./turns');
 
 /** The handlers that are attached to the queues of an account, and how long each lasts. */
@@ -10,6 +11,7 @@ class Triggers {
   #call;
   #server;
   #findVariables;
+  #listed;
   #live = new Set();
   #warnings = new Set();
   /** Stays true for createAccount, which knows no tests. */
@@ -19,7 +21,8 @@ class Triggers {
    * call(method, path, query, body) sends a request to the account's test tools, and findVariables(name) returns the
    * variables for the handler of a template's function.
    */
-  constructor({ endpoint, call, findVariables }) {
+  constructor({ endpoint, call, findVariables, sharedModules }) {
+    this.#listed = listedPaths(sharedModules);
     this.#server = new URL(endpoint).host;
     this.#call = call;
     this.#findVariables = findVariables;
@@ -48,6 +51,7 @@ class Triggers {
       new LambdaFunction(attached, {
         owner: this,
         variables: attached.timeoutSeconds ? this.#findVariables(queue) : {}, // only a template's function has one
+        listed: this.#listed,
         server: this.#server,
         warn: (warning) => this.#warn(trigger, warning),
       }).load(handler),

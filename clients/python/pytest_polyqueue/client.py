@@ -599,8 +599,8 @@ class Polyqueue:
         Args:
             queue: the name or logical ID of a queue or function.
             handler: a function that takes Lambda's event and context, or its name, such as "billing/app.handler". With
-                a name, the handler gets its own copy of the project's modules, which :meth:`Trigger.module` returns. A
-                function shares the test's modules.
+                a name, the handler gets its own copy of the project's modules, which :meth:`Trigger.module` returns,
+                except for those in ``polyqueue_shared_modules``. A function shares the test's modules.
             batch_size: the maximum number of messages per event. Defaults to 10. A larger batch requires a batching
                 window.
             batching_window_seconds: how long to collect a batch, on the account's clock. Defaults to 0.

@@ -41,6 +41,14 @@ def pointing_at(account: Polyqueue) -> Iterator[None]:
         yield
 
 
+def using_keys(account: Polyqueue) -> contextlib.AbstractContextManager[None]:
+    """Sets an account's keys again, because an earlier test or fixture may have left its own."""
+    session = getattr(getattr(sys.modules.get("boto3"), "DEFAULT_SESSION", None), "_session", None)
+    if getattr(getattr(session, "_credentials", None), "method", None) == "env":
+        session._credentials = None  # boto3 reads them again. A new session would lose the test's other settings
+    return _variables({name: value for name, value in account.sdk_environment.items() if "ACCESS_KEY" in name})
+
+
 def dummy_keys() -> contextlib.AbstractContextManager[None]:
     """Replaces the developer's credentials with dummy keys, and refuses the real hosts of OCI Queue and MNS."""
     return _credentials(DUMMY_KEYS | {"AWS_CONFIG_FILE": _config_file(_configured_region())})

@@ -1,13 +1,14 @@
-"""Gives a named handler its own copy of the project's modules, which is in ``sys.modules`` only during its turns."""
+"""Gives a named handler its own copy of the project's modules, which replaces the test's only during its turns."""
 
 import ast
 import contextlib
-import functools
 import importlib.machinery
 import importlib.util
 import os
 import sys
+import threading
 import time
+import traceback
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from types import ModuleType
@@ -15,20 +16,21 @@ from typing import Any
 
 from .libraries import is_library
 from .patches import Patches, is_test_code
+from .sharing import ALIAS, SETTING, file_of, finders, globals_of, is_listed, real_path, remember
 
 __tracebackhide__ = True  # pytest shows the line of the test, not those of this module
 
 IMPORT_SECONDS = 5
 IMPORT_POLL_SECONDS = 0.005
 
-_real_path = functools.cache(os.path.realpath)
+_loaded_files: set[str] = set()  # those of which the test or a handler has had a copy
 
 
 class Modules:
     """One handler's modules and import path. While they are active, this is also an import hook that only watches."""
 
     def __init__(self, handler: str, project: Path) -> None:
-        self._handler = handler
+        self._handler, self._project = handler, project.resolve()
         roots, self._main = _locate(handler, project)
         # These win over a library with the same name, such as moto's responses. The handler may be installed itself
         self._own_names = {self._main.partition(".")[0], *(name for root in roots for name in _names_in(root))}
@@ -39,6 +41,9 @@ class Modules:
         self._imported: dict[str, str] = {}  # names by file, because the test may know a module by another name
         self._patches = Patches()
         self._refusal: str | None = None
+        self._aliases: dict[str, ModuleType] = {}
+        self._aliasing = threading.Lock()  # an invocation can end while its trigger stops
+        self._closed = False
 
     def load(self) -> Any:
         """Imports the handler. The modules must be active."""
@@ -57,9 +62,9 @@ class Modules:
         """Finds a module by its file, because the test's billing.pay may be the handler's pay. They must be active."""
         self._patches = Patches()
         if name not in sys.modules and (spec := importlib.util.find_spec(name)) and spec.has_location:
-            file = _real_path(spec.origin)
+            file = real_path(spec.origin)
             for module in self._project_modules().values():
-                if _file(module) == file:
+                if file_of(module) == file:
                     return module
             parts = name.split(".")
             if parts[0] not in self._own_names:  # on AWS, a name does not begin with the CodeUri or a layer's directory
@@ -67,27 +72,46 @@ class Modules:
                 name = next(
                     (tail for tail in tails if next(iter(_find(_entries(), "", tail)), None) == Path(file)), name
                 )
-        return importlib.import_module(name)
+        with self.explaining_copies():
+            return importlib.import_module(name)
 
     def activate(self) -> None:
         self._swap()
-        sys.meta_path = [self, *sys.meta_path]  # a new list, because another thread may be iterating over it
+        sys.meta_path = [self, *finders()]  # a new list, because another thread may be iterating over it
 
     def deactivate(self) -> None:
         sys.meta_path = [finder for finder in sys.meta_path if finder is not self]
         self._swap()
 
+    def close(self) -> None:
+        """Removes the aliases for good. A running invocation can still finish."""
+        self._closed = True
+        self._alias({})
+
+    def _alias(self, idle: dict[str, ModuleType]) -> None:
+        """Keeps the idle modules in ``sys.modules``, where tools such as freezegun look for what to patch."""
+        with self._aliasing:
+            for alias in self._aliases:
+                sys.modules.pop(alias, None)
+            self._aliases = {
+                f"{name}{ALIAS}{id(self)}": each for name, each in idle.items() if file_of(each) and not self._closed
+            }
+            sys.modules.update(self._aliases)
+
     def _swap(self) -> None:
         leaving = self._await_imports()
-        for name in leaving:
+        self._alias(leaving)
+        for name, module in leaving.items():
+            _loaded_files.add(file_of(module))
+            remember(module)
             sys.modules.pop(name, None)
         # A namespace package that also holds a library stays, and "from package import module" reads its attributes
         for name in leaving:
             parent, _, child = name.rpartition(".")
-            _globals(sys.modules.get(parent)).pop(child, None)
+            globals_of(sys.modules.get(parent)).pop(child, None)
         for name, module in self._idle_modules.items():
             parent, _, child = name.rpartition(".")
-            _globals(sys.modules.get(parent)).setdefault(child, sys.modules.setdefault(name, module))
+            globals_of(sys.modules.get(parent)).setdefault(child, sys.modules.setdefault(name, module))
         self._idle_modules = leaving
         sys.path, self._idle_path = self._idle_path, sys.path
 
@@ -96,7 +120,7 @@ class Modules:
         deadline = time.monotonic() + IMPORT_SECONDS
         while True:
             modules = self._project_modules()
-            specs = (_globals(module).get("__spec__") for module in modules.values())
+            specs = (globals_of(module).get("__spec__") for module in modules.values())
             if not any(getattr(spec, "_initializing", False) for spec in specs) or time.monotonic() > deadline:
                 return modules
             time.sleep(IMPORT_POLL_SECONDS)
@@ -105,7 +129,9 @@ class Modules:
         """Leaves out libraries and tests, and whatever has no source to load again, such as a test's stub."""
         own, namespace_packages, libraries = {}, {}, []
         for name, module in sys.modules.copy().items():
-            members = _globals(module)
+            if ALIAS in name:
+                continue
+            members = globals_of(module)
             file = members.get("__file__")
             if not isinstance(file, str):
                 if not isinstance(members.get("__path__", []), list):
@@ -134,36 +160,51 @@ class Modules:
             if self._refusal and warn:
                 warn(self._refusal)
 
+    @contextlib.contextmanager
+    def explaining_copies(self, warn: Callable[[str], object] | None = None) -> Iterator[None]:
+        """Adds advice to the error of a module that fails to load, although another copy of it has loaded."""
+        try:
+            yield
+        except Exception as error:
+            codes = (frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__))
+            loading = [real_path(code.co_filename) for code in codes if code.co_name == "<module>"]
+            file = next(filter(os.path.isfile, reversed(loading)), None)
+            if file in _loaded_files and not self._refusal:
+                advice = (
+                    f'"{self._handler}" has its own copy of {self._entry(file)}. If that module can be loaded only'
+                    f" once, list it in {SETTING}. Don't share it to hide a missing environment variable"
+                )
+                vars(error).setdefault("__notes__", []).append(advice)  # add_note needs Python 3.11
+                if warn:
+                    warn(advice)
+            raise
+
+    def _entry(self, file: str) -> str:
+        """How the setting would list a file."""
+        return file.removeprefix(f"{self._project}{os.sep}").removesuffix(f"{os.sep}__init__.py")
+
     def find_spec(
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> importlib.machinery.ModuleSpec | None:
         """Notes each import, and leaves the work to Python's own finders."""
         spec = importlib.machinery.PathFinder.find_spec(name, path)
         # An editable install may have its own finder, which gives the handler the same file as the test
-        if file := spec.origin if spec else _globals(self._idle_modules.get(name)).get("__file__"):
-            self._imported[_real_path(file)] = name
-            self._refuse_patches({_real_path(file): name})
+        if file := spec.origin if spec else globals_of(self._idle_modules.get(name)).get("__file__"):
+            self._imported[real_path(file)] = name
+            self._refuse_patches({real_path(file): name})
         return None
 
     def _refuse_patches(self, imported: dict[str, str]) -> None:
         for module in self._idle_modules.values():
-            name = imported.get(_file(module))
+            file = file_of(module)
+            name = not is_listed(file) and imported.get(file)
             if name and (replaced := next(self._patches.replaced_in(module, sys.modules.get(name)), None)):
                 self._refusal = (  # the advice comes early, because a failed check shortens the reason
                     f'The test has replaced {module.__name__}{replaced}, but must patch trigger.module("{name}")'
                     f'{replaced}, because "{self._handler}" has its own copy of that module. Call'
-                    " trigger = polyqueue.trigger(...) before you patch"
+                    f" trigger = polyqueue.trigger(...) before you patch, or list {self._entry(file)} in {SETTING}"
                 )
                 raise RuntimeError(self._refusal)
-
-
-def _globals(module: object) -> dict[str, Any]:
-    """Unlike vars, does not make a lazy module load."""
-    return object.__getattribute__(module, "__dict__") if issubclass(type(module), ModuleType) else {}
-
-
-def _file(module: ModuleType) -> str:
-    return _real_path(_globals(module).get("__file__") or "")
 
 
 def _entries() -> list[Path]:

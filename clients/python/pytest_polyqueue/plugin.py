@@ -20,15 +20,18 @@ from .environment import (
     keeping_keys_under_moto,
     pointing_at,
     sharing_botocore_models,
+    using_keys,
 )
 from .moto_requests import leaving_requests_to_moto
 from .server import Server
 from .settings import chosen_settings, template_parameters
+from .sharing import SETTING, sharing
 from .trigger import Trigger
 
 # Tells the workers of pytest-xdist the settings of the server that they inherit
 APPLIED_SETTINGS = "_POLYQUEUE_APPLIED"
 ACCOUNT_MODES = ("per-test", "shared", "default")
+MOTO_KEY = "testing"  # the placeholder in the fixture from moto's tutorial
 # The pytest options that run no tests, so that no server is needed
 LISTING_OPTIONS = (
     *("collectonly", "help", "version", "markers", "cacheshow"),
@@ -64,6 +67,7 @@ class Run:
         self._config = config
         self._cleanup = contextlib.ExitStack()
         config.add_cleanup(self._cleanup.close)
+        self._cleanup.enter_context(sharing(config.rootpath, config.getini(SETTING)))
         self._url = os.environ.get("POLYQUEUE_URL")
         self._unapplied_settings = ""
         self._start_failure: RuntimeError | None = None
@@ -79,6 +83,7 @@ class Run:
         self._cleanup.enter_context(
             leaving_requests_to_moto(lambda: self._endpoint if self.test_uses_polyqueue is False else None)
         )
+        self.fixture_keys = contextlib.ExitStack()  # gives the running test's fixtures the account's keys
         self.fixture_names: set[str] = set()  # the fixtures of the tests that use Polyqueue
         self.live_fixtures: set[object] = set()  # those that are set up and outlast a test
         self.notes: dict[str, None] = {}  # what the server said about the templates, in order
@@ -198,6 +203,13 @@ class Run:
         if self._session_account:
             self._cleanup.enter_context(pointing_at(self._session_account))
 
+    def restore_keys(self, node: pytest.Item | pytest.Collector) -> contextlib.ExitStack:
+        """In a Polyqueue test, sets its account's keys again, until the result is closed."""
+        undo = contextlib.ExitStack()
+        if self.test_uses_polyqueue and (account := node.stash.get(ACCOUNT, self._session_account)):
+            undo.enter_context(using_keys(account))
+        return undo
+
     def session_triggers(self) -> set[Trigger]:
         return set(self._session_account._triggers if self._session_account else ())
 
@@ -220,6 +232,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         " per-test: a new account for each test (the default otherwise); default: the server's default accounts",
     )
     parser.addini("polyqueue_settings", "Server settings, such as POLYQUEUE_SQS_STRICT=true", type="linelist")
+    parser.addini(
+        SETTING,
+        "The files and directories that named handlers share with tests, one per line, relative to the root directory",
+        type="linelist",
+    )
     parser.addini("polyqueue_reset_timeout", "How long a reset waits for in-flight messages, such as 3s")
 
 
@@ -290,6 +307,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
         run.isolate()
     else:  # a live fixture may be an application, which can create a client at any time
         run.isolate(keys=bool(run.live_fixtures), endpoints=False)
+    run.fixture_keys = run.restore_keys(item)
     has_account = run.test_uses_polyqueue or run.mode != "per-test"
     try:
         if not has_account:
@@ -297,6 +315,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
         with keeping_keys_under_moto(), sharing_botocore_models():
             return (yield)
     finally:
+        run.fixture_keys.close()
         run.test_uses_polyqueue = None
 
 
@@ -344,6 +363,16 @@ def pytest_fixture_setup(
     return result
 
 
+@pytest.hookimpl(wrapper=True, specname="pytest_fixture_setup")
+def pytest_fixture_setup_with_keys(request: pytest.FixtureRequest) -> Generator[None, object, object]:
+    """A test's own fixtures may choose other keys. But moto accepts any, so its placeholder is no such choice."""
+    result = yield
+    if os.environ.get("AWS_ACCESS_KEY_ID") == MOTO_KEY:
+        run = request.config.stash[RUN]
+        request.addfinalizer(run.fixture_keys.enter_context(run.restore_keys(request.node)).close)
+    return result
+
+
 def _is_installed(fixture: Callable[..., object]) -> bool:
     """Whether a fixture belongs to pytest or a library, as ``tmp_path_factory`` does, and so starts no application."""
     file = getattr(sys.modules.get(fixture.__module__), "__file__", None) or ""
@@ -387,10 +416,14 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
 
 
 @pytest.fixture(autouse=True)
-def _polyqueue_first(request: pytest.FixtureRequest) -> None:
+def _polyqueue_first(request: pytest.FixtureRequest) -> Iterator[None]:
     """Sets up the account before a test's other fixtures, so that it is also torn down after them."""
+    run = request.config.stash[RUN]
+    run.fixture_keys.close()
     if _uses_polyqueue(request.node):
         request.getfixturevalue("polyqueue")
+    with run.restore_keys(request.node):
+        yield
 
 
 @pytest.hookimpl(wrapper=True)

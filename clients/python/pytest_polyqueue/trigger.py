@@ -11,7 +11,7 @@ import threading
 import time
 import traceback
 import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -79,7 +79,8 @@ class Trigger:
             # Only a template's function has a timeout
             self._variables = find_variables() if self._attached.get("timeoutSeconds") else {}
             if self._modules:
-                with self._take_turn(), self._refusing_patches():
+                undo.callback(self._modules.close)
+                with self._take_turn(), self._watching_modules():
                     self._handler = self._modules.load()
             elif callable(handler):
                 self._handler = handler
@@ -103,6 +104,8 @@ class Trigger:
         """Stops the trigger before the test ends. Running invocations finish, and their results still apply."""
         if not self._stopped:
             self._stopped = True
+            if self._modules:
+                self._modules.close()
             with contextlib.closing(self._listener):
                 self._call("DELETE", f"triggers/{self._attached['id']}")
 
@@ -113,8 +116,13 @@ class Trigger:
     def _take_turn(self) -> contextlib.AbstractContextManager[Callable[[], bool]]:
         return TURNS.take(self._owner, self._attached["functionName"], self._variables, self._modules)
 
-    def _refusing_patches(self, warn: Callable[[str], None] | None = None) -> contextlib.AbstractContextManager[None]:
-        return self._modules.refusing_patches(warn) if self._modules else contextlib.nullcontext()
+    @contextlib.contextmanager
+    def _watching_modules(self, warn: Callable[[str], None] | None = None) -> Iterator[None]:
+        if self._modules:
+            with self._modules.refusing_patches(warn), self._modules.explaining_copies(warn):
+                yield
+        else:
+            yield
 
     def _invoke(self, event: bytes) -> str:
         with self._attaching:
@@ -125,7 +133,7 @@ class Trigger:
         warning = (
             f"The function {name} ran longer than its Timeout of {timeout} s. AWS would stop it and retry the event"
         )
-        with self._take_turn() as lasts, self._refusing_patches(self._warn):
+        with self._take_turn() as lasts, self._watching_modules(self._warn):
             # A timer, because the handler may never return. Once its test has ended, it must not blame the next one
             overdue = threading.Timer(timeout, lambda: self._warn(warning) if lasts() else None)
             overdue.daemon = True

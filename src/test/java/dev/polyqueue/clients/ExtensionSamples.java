@@ -266,6 +266,8 @@ final class ExtensionSamples {
         @RepeatedTest(2)
         void sharesAnAccount(Polyqueue polyqueue) {
             sendTheOnlyOrder(sqs, polyqueue);
+            // The second run must not get the key that the first leaves behind
+            assertThat(System.setProperty("aws.accessKeyId", "original")).isEqualTo(polyqueue.accessKeyId());
         }
     }
 
