@@ -80,6 +80,7 @@ class LambdaFunction {
       const timer = setTimeout(overdue, this.#timeout * 1000).unref(); // the handler may never return
       this.#running++;
       try {
+        this.#turn.modules?.refuseSecondCopies();
         return await this.#call(event, context);
       } catch (error) {
         const advice = this.#turn.modules?.explain(error, false);

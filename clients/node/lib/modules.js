@@ -44,6 +44,24 @@ class ProjectCopy {
     );
   }
 
+  /** Vitest runs an imported file itself, but leaves a required one to Node. Call this in the copy's turn. */
+  refuseSecondCopies() {
+    if (this.#listed.length === 0) return;
+    const required = new Set([...this.#setAside.keys()].slice(0, -1).flatMap((cache) => [...cache.keys()])); // Vitest's is last
+    for (const cache of vitestCaches()) {
+      for (const key of cache.keys()) {
+        const file = fileOf(key);
+        const isListed = isProjectModule(file, []) && !isProjectModule(file, this.#listed) && !file.endsWith('.json');
+        const { evaluated, meta, code = meta?.code } = cache.get(key); // an external module has no code
+        if (isListed && evaluated && code && required.has(file))
+          throw new Error(
+            `Vitest has loaded the shared module ${path.relative('', file)} twice, with import and with require.` +
+              " Add it to Vitest's server.deps.external",
+          );
+      }
+    }
+  }
+
   /** Notes a failure. Returns advice if it is that of a module's load, although another copy of it has loaded. */
   explain(error, duringLoad) {
     const file = failedModule(error, this.#listed);

@@ -24,6 +24,7 @@ function filesOf(type) {
   const files = {
     pay: defining('pay'),
     'db/models': defining('models'),
+    'db/jobs': defining('jobs'),
     'db-url': `${exported}value = process.env.QUEUE_URL;`,
     app:
       use('pay', 'pay') +
@@ -53,8 +54,8 @@ const RUNNERS = {
   'Jest with ES modules': [['--experimental-vm-modules', JEST, 'a.test.mjs'], REQUIRE],
 };
 
-async function passes(t, args, text) {
-  const project = createProject(t, { ...FILES, [args.at(-1)]: text });
+async function passes(t, args, text, files = FILES) {
+  const project = createProject(t, { ...files, [args.at(-1)]: text });
   const { status, output } = await project.node(args, { POLYQUEUE_TIMEOUT: '60s' });
   assert.equal(status, 0, output);
 }
@@ -76,6 +77,28 @@ for (const [runner, [args, header]] of Object.entries(RUNNERS)) {
         assert.equal(process.env.AWS_ACCESS_KEY_ID, polyqueue.accessKeyId);
         assert.equal(process.env.AWS_REGION, 'eu-west-1');
       });`,
+    ));
+}
+
+for (const external of [false, true]) {
+  test(`under Vitest, a listed module that is imported and required is ${external ? 'shared if external' : 'refused'}`, (t) =>
+    passes(
+      t,
+      [VITEST, 'run', 'a.test.ts'],
+      `import { expect, test } from 'vitest'; import flags from './flags.cjs';
+      const polyqueue = require('polyqueue-test').usePolyqueue({ queues: 'functions.yaml', resetTimeout: '0s', sharedModules: 'flags.cjs' });
+      test('flags', async () => {
+        await polyqueue.trigger('First', 'app.handler');
+        const { SQS } = require('@aws-sdk/client-sqs');
+        await new SQS().sendMessage({ QueueUrl: polyqueue.queueUrl('A'), MessageBody: 'a' });
+        const [{ reason }] = await polyqueue.expect('A', 'deleted,invokeFailed');
+        expect(reason ?? flags.state).toContain('${external ? 'invoked' : 'server.deps.external'}');
+      });`,
+      {
+        'flags.cjs': "module.exports = { state: 'new' };",
+        'app.cjs': "const flags = require('./flags.cjs'); exports.handler = async () => (flags.state = 'invoked');",
+        'vitest.config.mjs': `export default { test: { server: { deps: { external: [${external ? '/flags/' : ''}] } } } };`,
+      },
     ));
 }
 

@@ -30,7 +30,7 @@ module.exports = (test, polyqueue, directory, load) => {
     });
 
     test(`${directory}: a handler's own file can be listed (${run})`, async () => {
-      await trigger('pay');
+      await trigger('db/jobs');
     });
 
     test(`${directory}: a first load that fails gets no advice (${run})`, async () => {

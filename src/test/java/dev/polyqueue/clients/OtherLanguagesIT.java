@@ -135,6 +135,7 @@ class OtherLanguagesIT {
     Path directory;
 
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void thePytestPluginWorks() throws Exception {
         assumeInstalled("python", HAS_PYTEST + " && python3 -c 'import boto3, moto, xdist'");
         output("python", "python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider");
