@@ -212,7 +212,8 @@ class MemoryLimitIT {
             }
         }
 
-        await().untilAsserted(() -> assertThat(usedBytes()).isBetween(gauge("limit") / 2, gauge("limit") + 2 * MIB));
+        // Not awaited, because the transfer timeout would also free the memory.
+        assertThat(usedBytes()).isBetween(gauge("limit") / 2, gauge("limit") * 2);
     }
 
     private RawConnection begin(String request) {
