@@ -92,6 +92,12 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
             claim.result.complete(ClaimResult.of(deliveriesByReceiver));
         }
 
+        /** Delivers the messages as if an injected fault had hit them. */
+        public void succeedWithFault() {
+            deliveriesByReceiver.replaceAll(Delivery::counted);
+            succeed();
+        }
+
         /** Rolls back. */
         public void fail() {
             for (List<Delivery> deliveries : deliveriesByReceiver) {

@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.Release;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.DeliveryStore;
@@ -328,7 +328,7 @@ final class WaitList {
         }
     }
 
-    /** If the receive was canceled meanwhile, it does not count, and its messages become visible again. */
+    /** If the receive was canceled meanwhile, its messages become visible again. */
     private void answer(Receiver receiver, List<Delivery> deliveries) {
         synchronized (this) {
             receivers.remove(receiver);
@@ -336,17 +336,15 @@ final class WaitList {
         }
         wakeAlarm.setNoLaterThan(deliveries.get(0).receipt().visibleAt());
         if (!receiver.answer.complete(deliveries)) {
-            List<VisibilityChange> releases = deliveries.stream()
-                    .map(delivery -> VisibilityChange.takeBack(delivery.receipt()))
-                    .toList();
             long since = clock.now();
+            Release release = Release.of(deliveries, ReceiptRule.IN_FLIGHT, true, since);
             Queue from = queue;
             CompletableFuture<?> released = context.deliveryStore
                     .changeVisibility(
                             from,
-                            releases,
-                            ReceiptRule.ONCE,
-                            settled -> context.observer.visibilityChanged(from, releases, settled))
+                            release.changes(),
+                            release.rule(),
+                            settled -> context.observer.visibilityChanged(from, release.changes(), settled))
                     .thenRun(() -> wake(since));
             failures.watch(released, "Cannot make undelivered messages visible again");
         }

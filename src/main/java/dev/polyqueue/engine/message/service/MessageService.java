@@ -15,6 +15,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.Release;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
@@ -247,21 +248,12 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
      * Makes the messages of an undelivered response visible again, so that another receiver gets them at once (SQS
      * contract section 5.3). A failure is only logged, because they also return when their visibility timeout ends.
      *
-     * @param rule applies if the receive counts
-     * @param unsent whether it is certain that no part of the response was sent. The receive is then taken back, unless
-     *     it {@linkplain Delivery#alwaysCounts always counts} or its messages are no longer in flight
+     * @see Release#of
      */
     public void release(Queue queue, List<Delivery> deliveries, ReceiptRule rule, boolean unsent) {
-        long now = clocks.now(queue.account());
-        boolean unseen = unsent
-                && deliveries.stream()
-                        .noneMatch(each -> each.alwaysCounts() || ReceiptRule.ONCE.hasExpired(each.receipt(), now));
-        List<VisibilityChange> changes = deliveries.stream()
-                .map(Delivery::receipt)
-                .map(receipt -> unseen ? VisibilityChange.takeBack(receipt) : new VisibilityChange(receipt, 0))
-                .toList();
+        Release release = Release.of(deliveries, rule, unsent, clocks.now(queue.account()));
         failures.watch(
-                changeVisibility(queue, changes, unseen ? ReceiptRule.ONCE : rule),
+                changeVisibility(queue, release.changes(), release.rule()),
                 "Cannot make undelivered messages visible again");
     }
 

@@ -551,6 +551,20 @@ class WaitListTest {
         }
 
         @Test
+        void aCanceledReceiveCountsIfAnInjectedFaultHasHitIt() {
+            send("a");
+            var gone = receive(1, WAIT);
+            var next = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            gone.cancel(false);
+
+            claim.succeedWithFault();
+            store.runClaims();
+            assertThat(bodies(next)).containsExactly("a");
+            assertThat(next.join().get(0).receiveCount()).isEqualTo(2);
+        }
+
+        @Test
         void aMessageClaimedForACancelledReceiveIsVisibleAgainAtOnce() {
             send("a");
             var gone = receive(1, WAIT);
