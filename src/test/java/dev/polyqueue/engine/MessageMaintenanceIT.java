@@ -139,10 +139,11 @@ class MessageMaintenanceIT {
         second.forEach(delivery -> engine.delete(both, delivery.receipt(), ReceiptRule.ANY));
 
         String payloads = "SELECT count(*) FROM payload WHERE queue_id = ?";
-        removeUntil(
-                maintenance::removeSettledPayloads,
-                () -> assertThat(jdbc.queryForObject(payloads, Integer.class, both.id()))
-                        .isEqualTo(1));
+        // This sweep counts the bodies that it has checked, so it never runs out of work while one is left.
+        await().pollInSameThread().untilAsserted(() -> {
+            maintenance.removeSettledPayloads();
+            assertThat(jdbc.queryForObject(payloads, Integer.class, both.id())).isEqualTo(1);
+        });
     }
 
     /**
