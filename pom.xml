@@ -58,11 +58,13 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- these variables must be hidden before a JVM starts; the class TestEnvironment hides the rest -->
     <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden>
-    <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler. Spring Boot's metrics
-         keep soft references to stopped servers, which would fill the heap -->
+    <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler, and keep what it has
+         compiled. Spring Boot's metrics keep soft references to stopped servers, which would fill the heap. The heap's
+         size is fixed, because a server would otherwise shrink it (see IdleHeap) -->
     <argLine>
-      -Dtest.full-size=${test.full-size} -Xms1g -Xmx${test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
-      -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -Dtest.full-size=${test.full-size} -Xms${test.heap} -Xmx${test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
+      -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=500m -XX:-UseCodeCacheFlushing
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2
       --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
     </argLine>

@@ -356,6 +356,7 @@ public final class ServerProcess implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.add("-XX:ReservedCodeCacheSize=200m"); // the quick compiler's default of 48 MB fills up
         command.addAll(QUICK_START);
         command.addAll(program);
         return command;

@@ -35,6 +35,7 @@ public final class TestCertificate {
         Process keytool = TestEnvironment.process(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
+                        "-J-XX:TieredStopAtLevel=1",
                         "-genkeypair",
                         "-alias",
                         ALIAS,

@@ -45,6 +45,9 @@ public final class TestEnvironment implements LauncherSessionListener {
                 .removeIf(name -> HIDDEN_PROPERTY.matcher(name.toString()).matches());
         System.setProperty("user.home", home.toString());
         System.setProperty("jdk.httpclient.allowRestrictedHeaders", "host");
+        // Each server opens its signing key's store, for which Java would hash the empty password 30,000 times
+        List.of("keyPbe", "certPbe", "mac")
+                .forEach(part -> System.setProperty("keystore.pkcs12." + part + "IterationCount", "1"));
         for (Map<String, String> variables : writableEnvironment()) {
             variables.keySet().removeIf(HIDDEN_VARIABLE.asMatchPredicate());
             List.of("HOME", "USERPROFILE", "LOCALAPPDATA").forEach(name -> variables.put(name, home.toString()));
