@@ -4,6 +4,7 @@ import ast
 import contextlib
 import importlib.machinery
 import importlib.util
+import inspect
 import os
 import sys
 import threading
@@ -112,6 +113,11 @@ class Modules:
         for name, module in self._idle_modules.items():
             parent, _, child = name.rpartition(".")
             globals_of(sys.modules.get(parent)).setdefault(child, sys.modules.setdefault(name, module))
+        # inspect.getmodule caches each file's module name, and may have taken an idle copy's from its alias
+        for name, module in (*leaving.items(), *self._idle_modules.items()):
+            getattr(inspect, "_filesbymodname", {}).pop(name, None)
+            for file in (file_of(module), globals_of(module).get("__file__")):
+                inspect.modulesbyfile.pop(file, None)
         self._idle_modules = leaving
         sys.path, self._idle_path = self._idle_path, sys.path
 

@@ -89,8 +89,9 @@ class _ReusingLoader(SourceFileLoader):
         _register(self.name, shared)
         for other in sorted(_loaded.values(), key=lambda each: each.__name__):  # its own imports do not run again
             parent, _, child = other.__name__.rpartition(".")
-            # A parent that is imported later would lack the attribute, unless this side uses other names anyway
-            may_add = not parent or parent in sys.modules or original != self.name
+            # A parent that is imported later would lack the attribute, unless this side has another name for it
+            renamed = original != self.name and parent.partition(".")[0] == original.partition(".")[0]
+            may_add = not parent or parent in sys.modules or renamed
             if may_add and other.__name__ not in sys.modules and _file_on_path(other.__name__) == file_of(other):
                 _register(other.__name__, other)
                 globals_of(sys.modules.get(parent)).setdefault(child, other)

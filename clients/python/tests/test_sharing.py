@@ -122,6 +122,36 @@ def test_a_package_with_two_names_is_loaded_once(account, write, probe, share, t
     assert probe.seen == [(db, 1, importlib.import_module("src.db.sql.a"))] * 3
 
 
+@pytest.mark.parametrize("test_first", [True, False])
+def test_a_module_with_two_names_leaves_other_packages_alone(account, write, probe, share, test_first):
+    write({"billing/db.py": "", "common/__init__.py": "", "common/models.py": MODELS})
+    write({"billing/app.py": app("import db, common.models", "(db, common.models)")})
+    share("billing/db.py", "common/models.py")
+
+    def import_both():
+        return __import__("billing.db").db, __import__("common.models").models
+
+    if test_first:
+        import_both()
+
+    run_both(account, "billing/app.handler")
+
+    assert probe.seen == [import_both()] * 3
+
+
+def test_a_logger_finds_its_callers_module(account, write, probe):
+    logger = "import inspect\ndef caller(): return inspect.getmodule(inspect.currentframe()).__name__"
+    write({"billing/app.py": app(logger, "caller()")})
+    own = importlib.import_module("billing.app")
+
+    for _ in range(2):
+        with account.trigger("First", "billing/app.handler"):
+            assert invoke(account) is None
+            assert own.caller() == "billing.app"
+
+    assert probe.seen == ["app", "app"]
+
+
 def test_a_package_whose_first_name_is_taken_is_an_error(account, write, share):
     write({"src/db/__init__.py": "", "db.py": "", "src/app.py": app("import db", "1")})
     share("src/db")
