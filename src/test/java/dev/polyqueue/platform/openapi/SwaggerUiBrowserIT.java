@@ -11,7 +11,6 @@ import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ import org.openqa.selenium.SearchContext;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.Select;
-import org.springframework.web.util.UriUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -96,7 +94,7 @@ class SwaggerUiBrowserIT {
     }
 
     @BeforeEach
-    void emptyTheServer() {
+    void openThePageOnAnEmptyServer() {
         browser.leave();
         var reset = Http.request(server.url() + "/_polyqueue/accounts/default")
                 .header("Content-Type", "application/json")
@@ -104,6 +102,8 @@ class SwaggerUiBrowserIT {
         assertThat(Http.send(reset).statusCode()).isEqualTo(204);
         // However slow the browser is, a message must not become visible again before it is deleted.
         server.bean(ClockRegistry.class).freeze(server.bean(MnsSettings.class).account());
+        browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
+        browser.driver().executeScript("sessionStorage.clear()");
     }
 
     @AfterAll
@@ -243,31 +243,11 @@ class SwaggerUiBrowserIT {
                 + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path());
     }
 
-    @Test
-    void thePageBeginsWithSqsAndItsMenuLeadsToAnotherDocument() {
-        browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
-        browser.driver().executeScript("sessionStorage.clear()");
-        awaitDocument(ApiDocument.SQS);
-
-        new Select(browser.driver().findElement(By.id("select"))).selectByVisibleText(ApiDocument.SNS.title());
-
-        awaitDocument(ApiDocument.SNS);
-        assertShowsOperationsInOrder(ApiDocument.SNS);
-        run(ApiDocument.SNS, operations(ApiDocument.SNS, "CreateTopic", "Subscribe", "GetSubscriptionAttributes"));
-        assertThat(browser.complaints()).isEmpty();
-    }
-
-    /** Opens the address to which the menu leads, because rendering the first document would take seconds. */
     private static void pick(ApiDocument document) throws IOException {
         // The first request generates the document, for which a busy machine needs longer than the browser waits.
         URI.create(url(document)).toURL().openStream().close();
-        String name = UriUtils.encode(document.title(), StandardCharsets.UTF_8);
-        browser.driver().get(server.url() + "/swagger-ui/index.html?urls.primaryName=" + name);
-        browser.driver().executeScript("sessionStorage.clear()");
-        awaitDocument(document);
-    }
-
-    private static void awaitDocument(ApiDocument document) {
+        browser.await().until(ExpectedConditions.presenceOfElementLocated(By.cssSelector(".opblock")));
+        new Select(browser.driver().findElement(By.id("select"))).selectByVisibleText(document.title());
         String title = Document.of(document).root().at("/info/title").stringValue();
         browser.await()
                 .until(ExpectedConditions.textToBePresentInElementLocated(By.cssSelector(".info .title"), title));
@@ -304,15 +284,11 @@ class SwaggerUiBrowserIT {
         return content(operation, ".live-responses-table tr.response").replaceAll("\\s", "");
     }
 
-    /** Waits for a part of an operation, and returns its text. The page polls, which is cheaper than WebDriver. */
+    /** Waits for a part of an operation, and returns its text. */
     private static String content(WebElement operation, String part) {
-        return (String) browser.driver().executeAsyncScript("""
-                const [operation, part, done] = arguments;
-                (function poll() {
-                  const found = operation.querySelector(part);
-                  if (found) done(found.textContent);
-                  else setTimeout(poll, 25);
-                })();
-                """, operation, part);
+        String script = "return arguments[0].querySelector(arguments[1])?.textContent";
+        return (String) browser.await()
+                .pollingEvery(Duration.ofMillis(25))
+                .until(driver -> browser.driver().executeScript(script, operation, part));
     }
 }
