@@ -6,15 +6,24 @@ import static org.awaitility.Awaitility.await;
 
 import com.oracle.bmc.queue.model.GetMessage;
 import dev.polyqueue.admin.testtools.CreatedAccount;
+import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client leaves before it has its messages. The receive counts, unless it certainly reached nobody. */
@@ -83,6 +92,37 @@ class UnsentResponseIT {
         assertThat(account.receive(queue))
                 .extracting(GetMessage::getContent, GetMessage::getDeliveryCount)
                 .containsExactly(tuple("first", 1), tuple("second", 1));
+    }
+
+    /** The second consumer's claim finds nothing, and moves the watermark past the messages' position. */
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "travel")
+    void ociMessagesAreAvailableAtOnceIfAnotherConsumerHasAskedMeanwhile(@Nullable String channel) {
+        String queue = account.ocid("expenses");
+        account.putInChannel(queue, "first", channel);
+        account.putInChannel(queue, "second", channel);
+        server.bean(ClockRegistry.class).advance(account.tools.number, Duration.ofSeconds(3));
+        ReceiverRegistry receivers = server.bean(ReceiverRegistry.class);
+        var meanwhile = new AtomicReference<CompletableFuture<List<GetMessage>>>();
+
+        leaveDuringUpdate(
+                "delivery",
+                get("/20210201/queues/" + queue + "/messages?limit=2", account.ociAuthorization()),
+                client -> {
+                    meanwhile.set(Background.call(() -> account.receive(queue, channel)));
+                    await().until(() ->
+                            receivers.waitingIn(account.tools.number).size() == 2);
+                    client.close();
+                });
+
+        List<GetMessage> received = new ArrayList<>(meanwhile.get().join());
+        awaitRelease("expenses");
+        account.putInChannel(queue, "later", channel);
+        received.addAll(account.receive(queue, channel));
+        assertThat(received)
+                .extracting(GetMessage::getContent, GetMessage::getDeliveryCount)
+                .containsExactly(tuple("first", 1), tuple("second", 1), tuple("later", 1));
     }
 
     @Test

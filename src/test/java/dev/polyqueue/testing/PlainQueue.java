@@ -56,6 +56,19 @@ public final class PlainQueue {
                 SETTINGS.bucketing());
     }
 
+    /** The settings of a queue with channels or priorities. */
+    public static QueueSettings withBucketing(Bucketing bucketing) {
+        return new QueueSettings(
+                SETTINGS.delay(),
+                SETTINGS.visibilityTimeout(),
+                SETTINGS.retention(),
+                SETTINGS.receiveWait(),
+                SETTINGS.maximumMessageSize(),
+                SETTINGS.redrive(),
+                SETTINGS.deduplicationScope(),
+                bucketing);
+    }
+
     /** A queue of SQS whose only consumer group has the same id. */
     public static Queue of(int id, String name) {
         QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", name);

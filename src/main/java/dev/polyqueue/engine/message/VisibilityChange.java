@@ -1,5 +1,8 @@
 package dev.polyqueue.engine.message;
 
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+
 /**
  * A request to hide a delivery for a new visibility timeout, counted from now.
  *
@@ -19,5 +22,10 @@ public record VisibilityChange(Receipt receipt, long timeoutMillis, boolean take
      */
     public static VisibilityChange takeBack(Receipt receipt) {
         return new VisibilityChange(receipt, 0, true);
+    }
+
+    /** Whether this is a take-back that returns the message to its place in a channel, which is its send time. */
+    public boolean takesBackInChannel(Queue queue) {
+        return takesBackReceive && queue.settings().bucketing() == Bucketing.CHANNEL;
     }
 }

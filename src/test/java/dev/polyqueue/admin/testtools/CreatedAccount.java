@@ -21,6 +21,7 @@ import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -101,12 +102,19 @@ public final class CreatedAccount implements AutoCloseable {
     }
 
     public void put(String ocid, String content, Map<String, String> attributes) {
-        var metadata = MessageMetadata.builder().customProperties(attributes).build();
+        put(ocid, content, MessageMetadata.builder().customProperties(attributes));
+    }
+
+    public void putInChannel(String ocid, String content, @Nullable String channel) {
+        put(ocid, content, MessageMetadata.builder().channelId(channel));
+    }
+
+    private void put(String ocid, String content, MessageMetadata.Builder metadata) {
         put(
                 ocid,
                 PutMessagesDetailsEntry.builder()
                         .content(content)
-                        .metadata(metadata)
+                        .metadata(metadata.build())
                         .build());
     }
 
@@ -119,8 +127,13 @@ public final class CreatedAccount implements AutoCloseable {
     }
 
     public List<GetMessage> receive(String ocid) {
+        return receive(ocid, null);
+    }
+
+    public List<GetMessage> receive(String ocid, @Nullable String channel) {
         return oci.getMessages(GetMessagesRequest.builder()
                         .queueId(ocid)
+                        .channelFilter(channel)
                         .timeoutInSeconds(0)
                         .limit(10)
                         .build())

@@ -6,7 +6,6 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,8 +61,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
 
     /** A released OCI message keeps its place in its channel, even if its receive is taken back under another rule. */
     private boolean keepsPosition(VisibilityChange change) {
-        return rule == ReceiptRule.LATEST
-                || change.takesBackReceive() && queue.settings().bucketing() == Bucketing.CHANNEL;
+        return rule == ReceiptRule.LATEST || change.takesBackInChannel(queue);
     }
 
     @Override

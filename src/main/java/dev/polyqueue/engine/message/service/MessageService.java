@@ -236,8 +236,11 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 .whenComplete((settled, failure) -> {
                     long now = clocks.now(queue.account());
                     for (VisibilityChange change : changes) {
-                        long visibleAt = change.timeoutMillis() == 0 ? startedAt : now + change.timeoutMillis();
                         Receipt receipt = change.receipt();
+                        // A claim looks behind its watermark only for messages whose receive count is above 0.
+                        long releasedTo =
+                                change.takesBackInChannel(queue) ? Math.min(receipt.sentAt(), startedAt) : startedAt;
+                        long visibleAt = change.timeoutMillis() == 0 ? releasedTo : now + change.timeoutMillis();
                         queue.consumerGroup(receipt.consumerGroupId())
                                 .ifPresent(group -> receivers.wakeAt(queue, group, receipt.bucket(), visibleAt));
                     }

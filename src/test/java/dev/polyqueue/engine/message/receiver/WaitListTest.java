@@ -13,6 +13,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.service.MessageService;
@@ -26,6 +27,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueSettings;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.InMemoryMessageStore;
@@ -43,6 +45,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * How the waiting receivers of a consumer group are served, by {@link ReceiverRegistry} and {@link WaitList}. The test
@@ -219,6 +223,25 @@ class WaitListTest {
             clock.pass(1);
             store.beginClaim().succeed();
             assertThat(bodies(receive)).isEmpty();
+        }
+
+        @ParameterizedTest
+        @CsvSource({"CHANNEL, true, 3000", "CHANNEL, false, 0", "PRIORITY, true, 0", "RECEIVE_STATE, true, 0"})
+        void onlyATakeBackInAChannelLowersTheWatermarksToTheSendTime(
+                Bucketing bucketing, boolean unsent, long lookBack) {
+            send("a");
+            clock.pass(3_000);
+            var received = receive(1, 0);
+            store.runClaims();
+
+            messages.release(
+                    queue(1, PlainQueue.withBucketing(bucketing), queue.primary()),
+                    received.join(),
+                    ReceiptRule.LATEST,
+                    unsent);
+
+            receive(1, 0);
+            assertThat(store.beginClaim().request().visibleSince()).isEqualTo(clock.now() - lookBack);
         }
 
         @Test
