@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
@@ -61,7 +62,11 @@ class OutageErrorsIT {
     void scrapesReportTheOutageBeforePrometheusGivesUp() {
         TestDatabase database = TestPostgres.newDatabase();
         try (TcpProxy network = TcpProxy.to(database);
-                TestServer server = TestServer.on(network.route(database), "polyqueue.metrics.refresh=0s")) {
+                TestServer server = TestServer.on(network.route(database), "polyqueue.metrics.refresh=0s");
+                SnsClient sns = Clients.sns(server.url())) {
+            String topic = sns.createTopic(create -> create.name("used")).topicArn();
+            sns.publish(publish -> publish.topicArn(topic).message("a"));
+            sns.createTopic(create -> create.name("another")); // clears the topic cache
             network.close();
             Runnable worstOrder = () -> Stream.of(
                             "metrics/polyqueue.database.oldest.xmin.age",
@@ -78,6 +83,14 @@ class OutageErrorsIT {
                                     CompletableFuture.allOf(Background.run(worstOrder), Background.run(worstOrder)))
                             .succeedsWithin(Duration.ofSeconds(10)));
             await().until(() -> Clients.gauge(server.url(), "polyqueue_database_available") == 0);
+
+            // The two queries above may take four seconds each, which leaves two for the topics.
+            String topics = server.url() + "/actuator/prometheus?includedNames=polyqueue_topic_pushes";
+            await().untilAsserted(() -> assertThat(
+                            Background.call(() -> Http.get(topics).body()))
+                    .succeedsWithin(Duration.ofSeconds(2))
+                    .asString()
+                    .contains("topic=\"used\""));
         }
     }
 

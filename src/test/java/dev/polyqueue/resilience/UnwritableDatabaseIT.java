@@ -3,6 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -86,6 +88,12 @@ class UnwritableDatabaseIT {
     /** Without root rights, a trigger reports a full disk instead of a real one. */
     @Test
     void sendsFailOnAFullDiskUntilThereIsSpaceAgain() throws Exception {
+        try (SnsClient sns = Clients.sns(server.url())) {
+            String topic = sns.createTopic(create -> create.name("deleted")).topicArn();
+            sns.publish(publish -> publish.topicArn(topic).message("a"));
+            assertThat(metrics()).contains("topic=\"deleted\"");
+            sns.deleteTopic(delete -> delete.topicArn(topic));
+        }
         Path filler = hasOwnDisk ? disk.path().resolve("filler") : null;
         if (hasOwnDisk) {
             run("dd", "if=/dev/zero", "of=" + filler, "bs=64k"); // ends with an error when the disk is full
@@ -97,6 +105,7 @@ class UnwritableDatabaseIT {
                     """);
         }
         assertSendsFail("The database is out of disk space");
+        assertThat(metrics()).as("message counts need no writes").contains("polyqueue_queue_messages{");
         assertReceivesAndDeletes();
         if (hasOwnDisk) {
             Files.delete(filler);
@@ -104,6 +113,7 @@ class UnwritableDatabaseIT {
             execute(DATABASE, "DROP TRIGGER full_disk ON delivery");
         }
         assertRecovers();
+        await().untilAsserted(() -> assertThat(metrics()).doesNotContain("topic=\"deleted\""));
     }
 
     @Test
@@ -146,6 +156,10 @@ class UnwritableDatabaseIT {
         assertThat(health.body()).contains(reason);
         await("warning in the log").atMost(PATIENCE).until(() -> !warnings().isEmpty());
         assertThat(warnings()).singleElement().asString().contains(reason);
+    }
+
+    private static String metrics() {
+        return Http.get(server.url() + "/actuator/prometheus").body();
     }
 
     private String output() {

@@ -61,9 +61,13 @@ class MetricsConfiguration {
      * Looks up {@code TopicService} only when metrics are collected, so that pushes do not wait for it to be created.
      */
     @Bean
-    PushMetrics pushMetrics(Settings settings, ObjectProvider<TopicService> topics, PrometheusRegistry registry) {
+    PushMetrics pushMetrics(
+            Settings settings,
+            ObjectProvider<TopicService> topics,
+            DatabaseStatus status,
+            PrometheusRegistry registry) {
         PushMetrics pushes =
-                new PushMetrics(settings.queues(), key -> topics.getObject().findCached(key));
+                new PushMetrics(settings.queues(), key -> topics.getObject().findCached(key), status::isAvailable);
         registry.register(pushes);
         return pushes;
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
 
     private final int max;
     private final Function<TopicKey, Optional<Topic>> topics;
+    private final BooleanSupplier databaseAvailable;
     private final Map<Long, Series> ownSeries = new ConcurrentHashMap<>();
     private final Counts others = new Counts();
 
@@ -51,10 +53,12 @@ final class PushMetrics implements PushObserver, MultiCollector {
     /**
      * @param max the maximum number of topics with their own series
      * @param topics finds a topic if it still exists; called for each topic with its own series at every scrape
+     * @param databaseAvailable topics are not looked up while this is false, because the scrape would time out
      */
-    PushMetrics(int max, Function<TopicKey, Optional<Topic>> topics) {
+    PushMetrics(int max, Function<TopicKey, Optional<Topic>> topics, BooleanSupplier databaseAvailable) {
         this.max = max;
         this.topics = topics;
+        this.databaseAvailable = databaseAvailable;
     }
 
     @Override
@@ -85,7 +89,9 @@ final class PushMetrics implements PushObserver, MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
-        forgetDeleted();
+        if (databaseAvailable.getAsBoolean()) {
+            forgetDeleted();
+        }
         CounterSnapshot.Builder published =
                 CounterSnapshot.builder().name(PUBLISHED).help("messages that this server accepted for the topic");
         CounterSnapshot.Builder skipped = CounterSnapshot.builder()

@@ -20,13 +20,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** The number of topics with their own series in Prometheus is limited, even as topics come and go. */
 class PushMetricsTest {
 
     private final Map<TopicKey, Topic> there = new HashMap<>();
-    private final PushMetrics pushes = new PushMetrics(2, key -> Optional.ofNullable(there.get(key)));
+    private final AtomicBoolean available = new AtomicBoolean(true);
+    private final PushMetrics pushes = new PushMetrics(2, key -> Optional.ofNullable(there.get(key)), available::get);
 
     @Test
     void pushesAreCountedByTopicUpToTheLimitAndThenSummed() {
@@ -81,10 +83,25 @@ class PushMetricsTest {
     }
 
     @Test
-    void topicMetricsAreKeptWhileTheDatabaseIsDown() {
-        PushMetrics cut = new PushMetrics(2, key -> {
-            throw new IllegalStateException("no connection");
-        });
+    void aDeletedTopicIsNoticedOnlyAfterAnOutage() {
+        pushes.ended(push(1, "a"), Outcome.DELIVERED, null);
+        there.clear();
+
+        available.set(false);
+        assertThat(series()).hasSize(10);
+
+        available.set(true);
+        assertThat(series()).hasSize(5);
+    }
+
+    @Test
+    void topicMetricsAreKeptIfALookupFails() {
+        PushMetrics cut = new PushMetrics(
+                2,
+                key -> {
+                    throw new IllegalStateException("no connection");
+                },
+                () -> true);
         cut.ended(push(1, "a"), Outcome.DELIVERED, null);
         assertThat(series(cut)).hasSize(10);
     }
