@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
@@ -102,6 +103,16 @@ public final class Json {
             checkEnd(parser);
         }
         return strings;
+    }
+
+    /** Whether the text is exactly one JSON value. It can be as large as a message. */
+    public static boolean isValid(String text) {
+        try {
+            readStrings(text, name -> false);
+            return true;
+        } catch (JacksonException invalid) {
+            return false;
+        }
     }
 
     /** Writes a value of the types that {@link #read(String)} returns, without whitespace. */

@@ -44,12 +44,19 @@ public class SnsPublishService {
     private final Publisher publisher;
     private final SnsSettings settings;
     private final SnsSmsService sms;
+    private final InvalidAttributeWarning invalidAttributes;
 
-    SnsPublishService(SnsTopicFinder finder, Publisher publisher, SnsSettings settings, SnsSmsService sms) {
+    SnsPublishService(
+            SnsTopicFinder finder,
+            Publisher publisher,
+            SnsSettings settings,
+            SnsSmsService sms,
+            InvalidAttributeWarning invalidAttributes) {
         this.sms = sms;
         this.finder = finder;
         this.publisher = publisher;
         this.settings = settings;
+        this.invalidAttributes = invalidAttributes;
     }
 
     CompletableFuture<PublishResult> publish(PublishRequest request, AwsCaller caller) {
@@ -173,6 +180,9 @@ public class SnsPublishService {
         }
         List<List<Subscription>> subscribers =
                 Subscribers.of(topic, messages, new FilterDeadline(settings.filterTimeout()));
+        for (int i = 0; i < messages.size(); i++) {
+            invalidAttributes.check(topic, messages.get(i), subscribers.get(i));
+        }
         return publisher
                 .publish(
                         topic,

@@ -76,6 +76,11 @@ public record SubscriptionAttributes(Map<String, String> stored) {
         return scope == null ? FilterPolicyScope.MESSAGE_ATTRIBUTES : FilterPolicyScope.parse(scope);
     }
 
+    /** Whether there is a filter policy that applies to message attributes. */
+    public boolean filtersOnAttributes() {
+        return stored.containsKey(FILTER_POLICY) && filterScope() == FilterPolicyScope.MESSAGE_ATTRIBUTES;
+    }
+
     /**
      * The compiled filter policy, usually from a cache; null if the subscription gets every message.
      *
