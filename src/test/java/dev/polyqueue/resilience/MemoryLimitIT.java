@@ -83,9 +83,7 @@ class MemoryLimitIT {
     /** Twice as long in JSON, and six times in XML. */
     private static final String QUOTES = "\"".repeat(MIB);
 
-    /** Several, because a socket can buffer a whole script. */
-    private static final String SCRIPT_REQUESTS =
-            "GET /swagger-ui/swagger-ui-bundle.js HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(5);
+    private static final String SCRIPT = "/swagger-ui/swagger-ui-bundle.js";
 
     private static TestDatabase database;
     private static ServerProcess server;
@@ -169,6 +167,7 @@ class MemoryLimitIT {
     /** A claim reserves the raw size and uploads take the rest, so the escaped responses exceed the budget. */
     @Test
     void nobodyIsDisconnectedWhenUploadsAndResponsesTogetherExceedTheBudget() throws IOException {
+        String largeResponse = largeResponsePath();
         String queueUrl = fill(sqs, "overshoot");
         String body = "{\"QueueUrl\":\"" + Clients.createQueue(sqs, "uploads") + "\",\"MessageBody\":\"%s\"}";
         String upload = RawConnection.request("SendMessage", body.formatted("x".repeat(MIB)));
@@ -187,7 +186,7 @@ class MemoryLimitIT {
             assertThat(usedBytes()).isGreaterThan(gauge("limit"));
 
             // Another slow reader and more slow senders arrive.
-            await().until(begin(SCRIPT_REQUESTS)::hasResponded);
+            await().until(beginUnread(largeResponse)::hasResponded);
             for (int i = 0; i < CLIENTS; i++) {
                 senders.add(begin(StringUtils.chop(upload)));
             }
@@ -201,19 +200,76 @@ class MemoryLimitIT {
         }
     }
 
-    /** Nothing throttles these requests. */
+    /** Enough for every thread, but below the connection limit, which would close other tests' idle connections. */
     @Test
-    void fourHundredClientsThatNeverReadAScriptDoNoHarm() {
-        for (int i = 0; i < 400; i++) {
-            RawConnection client = begin(SCRIPT_REQUESTS);
+    void simultaneousRequestsForAScriptAreAtWorstThrottled() {
+        String poll = "{\"QueueUrl\":\"" + Clients.createQueue(sqs, "polled") + "\",\"WaitTimeSeconds\":20}";
+        for (int i = 0; i < 450; i++) {
+            begin(RawConnection.request("ReceiveMessage", poll));
+        }
+        await().until(() -> Clients.gauge(server.url(), "polyqueue_receivers_waiting") >= 450);
+
+        List<RawConnection> clients =
+                Stream.generate(() -> begin("")).limit(150).toList();
+        clients.forEach(client -> client.send(rawGet(SCRIPT)));
+
+        await().until(() -> clients.stream().allMatch(RawConnection::hasResponded));
+        assertThat(clients).extracting(RawConnection::status).contains(200).isSubsetOf(200, 429);
+        connections.forEach(RawConnection::close);
+        await().until(() -> Clients.gauge(server.url(), "polyqueue_receivers_waiting") == 0);
+    }
+
+    @Test
+    void unreadScriptsAndStalledUploadsLeaveRoomForSmallMessages() {
+        String queueUrl = Clients.createQueue(sqs, "beside-scripts");
+        for (int i = 0; i < 2; i++) {
+            begin("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + 4 * MIB + "\r\n\r\n" + "x".repeat(MIB));
+        }
+        await().until(() -> usedBytes() >= 8 * MIB);
+
+        for (int i = 0; i < 30; i++) {
+            await().pollInterval(Duration.ofMillis(1)).until(beginUnread(SCRIPT)::hasResponded);
+        }
+
+        assertThat(post(json("SendMessage"), "{\"QueueUrl\":\"" + queueUrl + "\",\"MessageBody\":\"x\"}"))
+                .contains("MessageId");
+        assertThat(usedBytes()).isLessThan(gauge("limit") / 2 + MIB);
+    }
+
+    /** Nothing throttles these requests, so the oldest clients are disconnected. */
+    @Test
+    void clientsThatNeverReadALargeResponseDoNoHarm() {
+        String largeResponse = largeResponsePath();
+        for (int i = 0; i < 80; i++) { // three times the budget, but fewer than the limit for slow clients
+            RawConnection client = beginUnread(largeResponse);
             await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
-            if (i >= 100) { // far more than fit into the budget. Otherwise, their sockets would buffer a gigabyte
-                connections.get(i - 100).close();
-            }
         }
 
         // Not awaited, because the transfer timeout would also free the memory.
         assertThat(usedBytes()).isBetween(gauge("limit") / 2, gauge("limit") * 2);
+    }
+
+    /** An API call that returns 1.25 MB without reserving memory first. */
+    private static String largeResponsePath() {
+        String topic = createTopic("large-policy", Map.of());
+        String subscription = sns.subscribe(subscribe -> subscribe
+                        .topicArn(topic)
+                        .protocol("sqs")
+                        .endpoint(topic.replace(":sns:", ":sqs:"))
+                        .attributes(Map.of("FilterPolicy", "{\"a\":[\"" + "&".repeat(250_000) + "\"]}")))
+                .subscriptionArn();
+        String path = "/?Action=GetSubscriptionAttributes&Version=2010-03-31&SubscriptionArn=" + subscription;
+        assertThat(get(path).body().length()).isGreaterThan(MIB);
+        return path;
+    }
+
+    /** Asks several times, because a socket can buffer a whole response. */
+    private RawConnection beginUnread(String path) {
+        return begin(rawGet(path).repeat(7));
+    }
+
+    private static String rawGet(String path) {
+        return "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
     }
 
     private RawConnection begin(String request) {
@@ -837,7 +893,7 @@ class MemoryLimitIT {
                 .limit(2 * CLIENTS)
                 .toList();
         connections.addAll(added);
-        added.forEach(connection -> connection.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+        added.forEach(connection -> connection.send(rawGet(path)));
     }
 
     private static double usedBytes() {

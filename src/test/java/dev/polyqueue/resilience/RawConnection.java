@@ -89,6 +89,11 @@ final class RawConnection implements AutoCloseable {
         }
     }
 
+    /** The status of a response that has begun, but that {@link #read} has not returned yet. */
+    int status() {
+        return Integer.parseInt(new String(in.array(), "HTTP/1.1 ".length(), 3, StandardCharsets.ISO_8859_1));
+    }
+
     private @Nullable Answer answer() {
         String text = new String(in.array(), 0, in.position(), StandardCharsets.ISO_8859_1);
         int headEnd = text.indexOf(HEAD_END);
@@ -106,11 +111,10 @@ final class RawConnection implements AutoCloseable {
         if (in.position() < bodyStart + length) {
             return null;
         }
+        Answer answer = new Answer(status(), text.substring(bodyStart, bodyStart + length));
         in.flip().position(bodyStart + length);
         in.compact();
-        return new Answer(
-                Integer.parseInt(head.substring("http/1.1 ".length(), "http/1.1 ".length() + 3)),
-                text.substring(bodyStart, bodyStart + length));
+        return answer;
     }
 
     /** Makes {@link #close} reset the connection instead of closing it in an orderly way. */

@@ -21,7 +21,8 @@ public final class MemoryBudget {
     /** How much larger a message can get in JSON or XML, where {@code "} becomes {@code &quot;}. */
     public static final int MAX_EXPANSION = 6;
 
-    private static final long SMALL_BYTES = 64 << 10;
+    /** Anything above this size counts as large. */
+    public static final long SMALL_BYTES = 64 << 10;
 
     private final long limit;
     private final AtomicLong used = new AtomicLong();

@@ -66,6 +66,7 @@ public final class Exchange implements AsyncListener {
     private volatile @Nullable Consumer<AsyncContext> resumption;
     private volatile boolean cut;
     private volatile boolean delivered;
+    private long reservedForResponse;
     private boolean waited;
     private boolean hungUp;
     private boolean closed;
@@ -251,7 +252,7 @@ public final class Exchange implements AsyncListener {
                 cut(); // again, because it has no effect while the filter chain runs
             } else {
                 byte[] bytes = rendered.bytes();
-                hold(budget().reserve(bytes.length));
+                hold(budget().reserve(Math.max(0, bytes.length - reservedForResponse)));
                 ServletOutputStream out = response.getOutputStream();
                 out.setWriteListener(new ResponseWriter(out, rendered));
             }
@@ -316,6 +317,16 @@ public final class Exchange implements AsyncListener {
     /** Whether the whole response has been handed to the operating system. */
     public boolean isDelivered() {
         return delivered;
+    }
+
+    /** Reserves memory for a response before it is produced, as for a request body. False if there is no room. */
+    boolean tryReserveForResponse(long bytes) {
+        Reservation reservation = budget().tryReserveForRequest(bytes).orElse(null);
+        if (reservation != null) {
+            reservedForResponse += reservation.bytes();
+            hold(reservation);
+        }
+        return reservation != null;
     }
 
     /** Keeps memory reserved until the exchange is over. */

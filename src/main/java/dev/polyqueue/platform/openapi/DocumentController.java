@@ -1,5 +1,8 @@
 package dev.polyqueue.platform.openapi;
 
+import dev.polyqueue.platform.http.StaticFileBudget;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.util.Arrays;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
@@ -16,12 +19,14 @@ import org.springframework.web.server.ResponseStatusException;
 class DocumentController {
 
     @GetMapping(ApiDocument.FOLDER + "{document}")
-    ResponseEntity<Resource> getDocument(@PathVariable String document) {
+    ResponseEntity<Resource> getDocument(@PathVariable String document, HttpServletRequest request) throws IOException {
         String path = Arrays.stream(ApiDocument.values())
                 .map(ApiDocument::path)
                 .filter((ApiDocument.FOLDER + document)::equals)
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
-        return ResponseEntity.ok().contentType(MediaType.APPLICATION_YAML).body(new ClassPathResource(path));
+        Resource file = new ClassPathResource(path);
+        StaticFileBudget.reserve(request, file);
+        return ResponseEntity.ok().contentType(MediaType.APPLICATION_YAML).body(file);
     }
 }
