@@ -56,7 +56,8 @@ class ProjectCopy {
         if (isListed && evaluated && code && required.has(file))
           throw new Error(
             `Vitest has loaded the shared module ${path.relative('', file)} twice, with import and with require.` +
-              " Add it to Vitest's server.deps.external",
+              " Add a regular expression that matches its path to Vitest's server.deps.external." +
+              ' On Vitest 5, the path does not work as a string',
           );
       }
     }
