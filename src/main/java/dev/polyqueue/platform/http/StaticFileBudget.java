@@ -6,6 +6,7 @@ import java.io.IOException;
 import org.springframework.beans.factory.BeanInitializationException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.io.Resource;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.ServletWebRequest;
@@ -44,12 +45,14 @@ public final class StaticFileBudget implements BeanPostProcessor {
         return bean;
     }
 
-    /** The transformer comes first, or a caching one would skip it. HEAD requests and 304 responses read nothing. */
+    /** The transformer comes first, or a caching one would skip it. */
     private static void addTo(ResourceHttpRequestHandler handler) {
         handler.getResourceTransformers().add(0, (request, resolved, chain) -> {
             Resource file = chain.transform(request, resolved);
             long modified = handler.isUseLastModified() ? file.lastModified() : -1;
-            if (request.getMethod().equals("GET") && !new ServletWebRequest(request).checkNotModified(modified)) {
+            // Spring reads ranges even for a HEAD request
+            boolean readsFile = request.getMethod().equals("GET") || request.getHeader(HttpHeaders.RANGE) != null;
+            if (readsFile && !new ServletWebRequest(request).checkNotModified(modified)) {
                 reserve(request, file);
             }
             return file;

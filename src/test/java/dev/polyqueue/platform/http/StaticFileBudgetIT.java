@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A large static file needs room in the memory budget. {@code MemoryLimitIT} tests the effect on the heap. */
@@ -55,9 +56,10 @@ class StaticFileBudgetIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bytes=1-", "bytes=0-9,20-"})
-    void rangesAreThrottledToo(String ranges) {
-        HttpRequest.Builder partial = request(SCRIPT).header("Range", ranges);
+    @CsvSource({"GET, bytes=1-", "GET, 'bytes=0-9,20-'", "HEAD, bytes=0-", "HEAD, 'bytes=0-9,20-'"})
+    void rangesAreThrottledToo(String method, String ranges) {
+        HttpRequest.Builder partial =
+                request(SCRIPT).method(method, BodyPublishers.noBody()).header("Range", ranges);
 
         assertThat(whileFull(partial)).isEqualTo(429);
         assertThat(Http.send(partial).statusCode()).isEqualTo(206);
