@@ -56,8 +56,8 @@ class ProjectCopy {
         if (isListed && evaluated && code && required.has(file))
           throw new Error(
             `Vitest has loaded the shared module ${path.relative('', file)} twice, with import and with require.` +
-              " Add a regular expression that matches its path to Vitest's server.deps.external." +
-              ' On Vitest 5, the path does not work as a string',
+              " Add it to Vitest's test.server.deps.external as a regular expression, such as /flags\\.cjs$/" +
+              ' for src/flags.cjs. A string does not work on Vitest 5',
           );
       }
     }

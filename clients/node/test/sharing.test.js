@@ -92,7 +92,7 @@ for (const external of [false, true]) {
         const { SQS } = require('@aws-sdk/client-sqs');
         await new SQS().sendMessage({ QueueUrl: polyqueue.queueUrl('A'), MessageBody: 'a' });
         const [{ reason }] = await polyqueue.expect('A', 'deleted,invokeFailed');
-        expect(reason ?? flags.state).toMatch(/${external ? 'invoked' : 'regular expression.*server.deps.external'}/);
+        expect(reason ?? flags.state).toMatch(/${external ? 'invoked' : 'server.deps.external as a regular expression'}/);
       });`,
       {
         'flags.cjs': "module.exports = { state: 'new' };",

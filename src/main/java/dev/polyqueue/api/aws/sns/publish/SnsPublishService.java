@@ -44,19 +44,19 @@ public class SnsPublishService {
     private final Publisher publisher;
     private final SnsSettings settings;
     private final SnsSmsService sms;
-    private final InvalidAttributeWarning invalidAttributes;
+    private final AttributeWarning attributeWarning;
 
     SnsPublishService(
             SnsTopicFinder finder,
             Publisher publisher,
             SnsSettings settings,
             SnsSmsService sms,
-            InvalidAttributeWarning invalidAttributes) {
+            AttributeWarning attributeWarning) {
         this.sms = sms;
         this.finder = finder;
         this.publisher = publisher;
         this.settings = settings;
-        this.invalidAttributes = invalidAttributes;
+        this.attributeWarning = attributeWarning;
     }
 
     CompletableFuture<PublishResult> publish(PublishRequest request, AwsCaller caller) {
@@ -181,7 +181,7 @@ public class SnsPublishService {
         List<List<Subscription>> subscribers =
                 Subscribers.of(topic, messages, new FilterDeadline(settings.filterTimeout()));
         for (int i = 0; i < messages.size(); i++) {
-            invalidAttributes.check(topic, messages.get(i), subscribers.get(i));
+            attributeWarning.check(topic, messages.get(i), subscribers.get(i));
         }
         return publisher
                 .publish(

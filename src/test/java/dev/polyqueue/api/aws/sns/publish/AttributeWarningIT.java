@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sns.model.PublishBatchRequestEntry;
 import tools.jackson.databind.JsonNode;
 
 /** A message that AWS may withhold because of an attribute is delivered with a warning (contract section 6.1). */
-class InvalidAttributeWarningIT {
+class AttributeWarningIT {
 
     private static final String POLICY = "{\"kind\":[\"a\"]}";
     private static final Map<String, String> FILTER = Map.of("FilterPolicy", POLICY);

@@ -19,15 +19,15 @@ import org.springframework.stereotype.Component;
 
 /** Warns about attributes for which AWS reportedly withholds a message from a subscription (contract section 6.1). */
 @Component
-class InvalidAttributeWarning {
+class AttributeWarning {
 
-    private static final Logger log = LoggerFactory.getLogger(InvalidAttributeWarning.class);
+    private static final Logger log = LoggerFactory.getLogger(AttributeWarning.class);
 
     private final KeyRing<?> keys;
     private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
-    InvalidAttributeWarning(@Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys, AccountWarningLog warnings) {
+    AttributeWarning(@Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys, AccountWarningLog warnings) {
         this.keys = keys;
         this.warnings = warnings;
     }
@@ -48,9 +48,9 @@ class InvalidAttributeWarning {
     private void warn(Topic topic, Subscription subscription, Attribute invalid) {
         if (logLimiter.tryAcquire(subscription.id())) {
             String warning = """
-                    AWS may not deliver a message from topic %s to subscription %s, which filters on attributes: \
+                    AWS might not deliver a message from topic %s to subscription %s, which filters on attributes: \
                     the String attribute %s has an unescaped quotation mark, backslash or control character. \
-                    Escape the value as in a JSON string, or encode it, for example in Base64""".formatted(topic.key().name(), subscription.name(), invalid.name());
+                    Escape those characters as JSON does, or encode the value, for example in Base64""".formatted(topic.key().name(), subscription.name(), invalid.name());
             log.warn(warning);
             warnings.add(topic.account(), warning);
         }
