@@ -88,6 +88,11 @@ fi
 given="${options[*]} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
 [[ $given =~ -XX:[^[:space:]]*(Tiered|Inline|CompilationMode) ]] || options=("${compiler[@]}" "${options[@]}")
 
+# The initial heap is 1/64 of the memory limit. Below 1 GiB, that is too small for the AOT cache's objects, and Java
+# exits. It also exits if the user's initial heap is smaller than our minimum
+sized='[[:space:]"'\'']-(Xms|XX:(Initial|Min)HeapSize=)'
+[[ " $given ${_JAVA_OPTIONS:-}" =~ $sized ]] || options=(-XX:MinHeapSize=32m "${options[@]}")
+
 # Java refuses to start with two garbage collectors
 [[ " ${options[*]} " =~ \ -XX:\+Use(G1|Parallel|Z|Shenandoah)GC\  ]] || options=(-XX:+UseSerialGC "${options[@]}")
 

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -196,18 +197,47 @@ class EntryPointIT {
             """)
     void aThrowawayServerUsesTheQuickCompilerUnlessTheUserChoosesAnother(
             String variables, @Nullable String argument, @Nullable String compiler) throws Exception {
-        executable("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
-        String command = "env " + variables + " docker/docker-entrypoint.sh" + (argument == null ? "" : " " + argument);
-        ProcessBuilder builder = TestEnvironment.process(command.split(" ", -1));
-        builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
-
-        List<String> options = builder.start().inputReader().lines().toList();
+        List<String> options = javaArguments(List.of(variables.split(" ", -1)), argument);
 
         assertThat(options)
                 .contains("-Dimage.data-dir=" + variableOfTheImage("POLYQUEUE_DATA_DIR"))
                 .filteredOn(option -> option.matches(".*(Tiered|Inline).*"))
                 .hasSize(compiler == null ? 0 : compiler.equals("Inline") ? 3 : 1)
                 .allMatch(option -> option.contains(compiler));
+    }
+
+    /** {@code scripts/containers.sh} shows that the image then starts under a memory limit. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            A=b                                       |                           | true
+            JAVA_OPTS=-Xmx256m -Xss1m                 | -Dname=-Xms               | true
+            JAVA_OPTS=-XX:MaxHeapSize=256m            | -XX:MinHeapFreeRatio=10   | true
+            A=b                                       | -Xms16m                   | false
+            A=b                                       | -J-XX:InitialHeapSize=16m | false
+            JAVA_OPTS=-Xss1m -XX:MinHeapSize=16m      |                           | false
+            JAVA_TOOL_OPTIONS=-Xms16m                 |                           | false
+            JDK_JAVA_OPTIONS="-Xms16m"                |                           | false
+            _JAVA_OPTIONS=-XX:InitialHeapSize=16m     |                           | false
+            """)
+    void theHeapHasRoomForTheAotCacheUnlessTheUserSizesIt(String variable, @Nullable String argument, boolean added)
+            throws Exception {
+        List<String> options = javaArguments(List.of(variable), argument);
+
+        assertThat(options.contains("-XX:MinHeapSize=32m")).as("%s", options).isEqualTo(added);
+    }
+
+    /** What the entry point passes to Java. */
+    private List<String> javaArguments(List<String> variables, @Nullable String argument) throws IOException {
+        executable("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
+        List<String> command = new ArrayList<>(List.of("env"));
+        command.addAll(variables);
+        command.add("docker/docker-entrypoint.sh");
+        if (argument != null) {
+            command.add(argument);
+        }
+        ProcessBuilder builder = TestEnvironment.process(command);
+        builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+        return builder.start().inputReader().lines().toList();
     }
 
     /** The value that the Dockerfile gives a variable, with its paths moved into the test's directory. */
