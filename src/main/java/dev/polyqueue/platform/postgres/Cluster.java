@@ -5,6 +5,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,12 +14,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.SystemUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -44,7 +50,11 @@ record Cluster(Path home, boolean durable) {
             "--locale=C",
             "--no-instructions");
 
+    private static final Logger log = LoggerFactory.getLogger(Cluster.class);
     private static final int STATEMENT_TIMEOUT_SECONDS = 120;
+
+    /** PostgreSQL refuses a data directory that has any of these. */
+    private static final Set<PosixFilePermission> REFUSED_PERMISSIONS = PosixFilePermissions.fromString("----w-rwx");
 
     /** Fills the directory of a new cluster. */
     interface Creator {
@@ -74,7 +84,28 @@ record Cluster(Path home, boolean durable) {
         } catch (IOException e) {
             throw EmbeddedPostgresException.unusable(Objects.requireNonNullElse(home.getParent(), home), home, e);
         }
-        return new Cluster(home, durable);
+        Cluster cluster = new Cluster(home, durable);
+        cluster.restrictAccess(programs.mode());
+        return cluster;
+    }
+
+    /**
+     * Closes the directories to other users if PostgreSQL would refuse to start. Kubernetes widens their modes each
+     * time it mounts a volume with an {@code fsGroup}. If this fails, PostgreSQL itself reports what is wrong.
+     */
+    private void restrictAccess(LaunchMode mode) {
+        // As PostgreSQL's user, because root must not follow that user's links. The extra zero clears the setgid bit
+        if (isTooOpen(data()) && mode.tryRun("chmod", List.of("00700", data().toString(), home.toString()))) {
+            log.info("PostgreSQL would refuse the permissions of {}. Changed them and its parent's to 0700", data());
+        }
+    }
+
+    private static boolean isTooOpen(Path directory) {
+        try {
+            return !Collections.disjoint(Files.getPosixFilePermissions(directory), REFUSED_PERMISSIONS);
+        } catch (IOException | UnsupportedOperationException e) {
+            return false; // Windows has no modes
+        }
     }
 
     /**

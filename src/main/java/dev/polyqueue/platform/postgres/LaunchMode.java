@@ -157,8 +157,13 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
     }
 
     private boolean works() {
+        return tryRun("true", List.of());
+    }
+
+    /** Runs one of the system's programs as PostgreSQL's user, and returns whether it succeeded. */
+    boolean tryRun(String program, List<String> arguments) {
         try {
-            Process process = new ProcessBuilder(command("true", List.of()))
+            Process process = new ProcessBuilder(command(program, arguments))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -74,6 +75,25 @@ class DirectoryOwnerIT {
 
         EmbeddedPostgres.start(directory).close();
         assertThat(notOf(NAMELESS)).isEmpty();
+    }
+
+    /** The start is tried although the permissions could not be changed, so the error is PostgreSQL's. */
+    @Test
+    @Slow
+    void rootChangesNoPermissionsThroughALinkInTheDataDirectory() throws IOException {
+        assumeTrue(LaunchMode.FileOwner.of(directory).isRoot(), "for root only");
+        assumeTrue(othersMayEnter(directory), "only root may enter the build directory");
+        Path target = Files.createDirectory(directory.resolve("of-root"));
+        Files.writeString(target.resolve("PG_VERSION"), Binaries.major());
+        Files.createFile(target.resolve("postgresql.conf"));
+        Directories.setPermissions(target, "rwxr-xr-x");
+        Files.createSymbolicLink(
+                Files.createDirectory(directory.resolve("pg18")).resolve("data"), target);
+        own(directory, NAMELESS);
+
+        assertThatThrownBy(() -> EmbeddedPostgres.start(directory)).hasMessageContaining("has wrong ownership");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
+                .isEqualTo("rwxr-xr-x");
     }
 
     @Test

@@ -43,6 +43,35 @@ class EmbeddedPostgresIT {
         }
     }
 
+    /** The first mode is what Kubernetes leaves on a volume with an {@code fsGroup}. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void permissionsAreNarrowedOnlyIfPostgresWouldRefuseThem() throws Exception {
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
+            execute(postgres, "CREATE TABLE kept AS SELECT 42 AS x");
+        }
+        List<Path> directories = List.of(directory.resolve("pg18"), directory.resolve("pg18/data"));
+        Path file = directory.resolve("pg18/data/PG_VERSION");
+        Files.setAttribute(file, "unix:mode", 0660);
+
+        for (int mode : List.of(02770, 0755, 0701, 0750)) {
+            for (Path each : directories) {
+                Files.setAttribute(each, "unix:mode", mode);
+            }
+            try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
+                assertThat(query(postgres, "SELECT x FROM kept")).isEqualTo("42");
+            }
+            for (Path each : directories) {
+                assertThat(mode(each)).as("%s after %o", each, mode).isEqualTo(mode == 0750 ? "750" : "700");
+            }
+        }
+        assertThat(mode(file)).isEqualTo("660");
+    }
+
+    private static String mode(Path file) throws IOException {
+        return Integer.toOctalString((int) Files.getAttribute(file, "unix:mode") & 07777);
+    }
+
     @Test
     void theBundledPostgresIsDurableAndOnlyReachableLocally() throws Exception {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
