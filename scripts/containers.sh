@@ -51,6 +51,7 @@ source scripts/snippet.sh
 source scripts/containers/drop-in.sh
 source scripts/stand-ins/engine.sh
 source scripts/containers/pages.sh
+source scripts/containers/manifest.sh
 source scripts/stand-ins/images.sh
 trap 'clean_up' EXIT
 trap 'exit 1' INT TERM
@@ -192,6 +193,8 @@ secret=secret-$RANDOM-$RANDOM
 copy_checkout
 check_builder "the classic builder" 0
 check_builder BuildKit 1
+check "it runs under the Kubernetes manifest's limits, and uses the AOT cache with 512 MiB" pod_on_external_database
+check "so does the bundled PostgreSQL, which keeps its messages when the volume's modes are widened" pod_on_bundled_database
 check "the README's command loads its OCI sample" oci_sample
 check "compose.embedded.yml refuses a missing queue file, loads ElasticMQ's, and is strict" embedded_queue_file
 check "the command in docs/guides/docker-compose.md passes, then fails without its dead-letter queue or with a bug" go_commands
