@@ -10,6 +10,9 @@ final class ProgramFailure {
     /** Windows' STATUS_DLL_NOT_FOUND. The program prints nothing. */
     private static final int DLL_NOT_FOUND = 0xC0000135;
 
+    /** Windows' STATUS_ACCESS_VIOLATION, with which PostgreSQL crashes on an old Visual C++ runtime. */
+    private static final String ACCESS_VIOLATION = "0xC0000005";
+
     private static final String OWN_POSTGRES = "set POLYQUEUE_DATABASE_URL to use your own PostgreSQL.";
     private static final String ANOTHER_DIRECTORY = "Set POLYQUEUE_DATA_DIR (or java.io.tmpdir, for a test server) to ";
 
@@ -22,7 +25,7 @@ final class ProgramFailure {
                 exitCode == DLL_NOT_FOUND
                         ? problem + ", because a DLL such as VCRUNTIME140.dll is missing. Install the Microsoft Visual"
                                 + " C++ Redistributable (x64), or " + OWN_POSTGRES
-                        : problem + ": " + output + remedy(program, output));
+                        : problem + ": " + output + remedy(program, code + " " + output));
     }
 
     static EmbeddedPostgresException notStarted(Path program, String reason) {
@@ -30,6 +33,10 @@ final class ProgramFailure {
     }
 
     private static String remedy(Path program, String output) {
+        if (program.toString().endsWith(".exe") && output.contains(ACCESS_VIOLATION)) {
+            return "\nThe Visual C++ runtime may be too old. Install the latest Microsoft Visual C++ Redistributable"
+                    + " (x64), or " + OWN_POSTGRES;
+        }
         if (Files.exists(program) && !Files.isExecutable(program)) {
             return "\n" + program + " is not executable, probably because its file system is mounted noexec. "
                     + ANOTHER_DIRECTORY + "a directory where programs can run.";

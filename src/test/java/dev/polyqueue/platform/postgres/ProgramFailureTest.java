@@ -19,6 +19,19 @@ class ProgramFailureTest {
     }
 
     @Test
+    void anAccessViolationOnWindowsSuggestsTheLatestRuntime() {
+        String output = "child process was terminated by exception 0xC0000005";
+        String advice = "Install the latest Microsoft Visual C++ Redistributable";
+
+        assertThat(ProgramFailure.exited(Path.of("initdb.exe"), 1, output)).hasMessageContainingAll(output, advice);
+        assertThat(ProgramFailure.exited(Path.of("pg_ctl.exe"), -1073741819, ""))
+                .hasMessageContainingAll("exit code 0xC0000005", advice);
+        assertThat(ProgramFailure.exited(Path.of("initdb.exe"), 1, "terminated by exception 0xC0000142"))
+                .hasMessageNotContaining("Visual C++");
+        assertThat(ProgramFailure.exited(Path.of("initdb"), 1, output)).hasMessageNotContaining("Visual C++");
+    }
+
+    @Test
     void aProgramThatExistsButIsNotFoundIsReportedAsNeedingGlibc() {
         assertThat(ProgramFailure.notStarted(JAVA, "error=2, No such file or directory"))
                 .hasMessageContaining("needs glibc");
