@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Starts the server, waits for it to end, and restarts it on the same port unless {@link #stopServer} has stopped it.
@@ -108,13 +109,16 @@ final class ServerThread extends Thread {
     }
 
     private @Nullable PostgresProcess restart(String hint) throws InterruptedException {
-        log.error("PostgreSQL exited unexpectedly ({}). Restarting it on port {}", hint, port);
+        // Without setsid, Ctrl-C stops PostgreSQL too. Requests that are still running need it back
+        boolean expected = isJvmShuttingDown();
+        log.atLevel(expected ? Level.DEBUG : Level.ERROR)
+                .log("PostgreSQL exited unexpectedly ({}). Restarting it on port {}", hint, port);
         long pause = 50;
         LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
         while (!isClosing()) {
             try {
                 PostgresProcess process = launch();
-                log.info("Restarted PostgreSQL on port {}", port);
+                log.atLevel(expected ? Level.DEBUG : Level.INFO).log("Restarted PostgreSQL on port {}", port);
                 return process;
             } catch (EmbeddedPostgresException e) {
                 // at first, child processes of the crashed server may still hold its shared memory
@@ -142,6 +146,16 @@ final class ServerThread extends Thread {
 
     private boolean isClosing() {
         return closing.getCount() == 0;
+    }
+
+    /** Java has no method that tells, but it refuses changes to its shutdown hooks once they have started. */
+    private static boolean isJvmShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return true;
+        }
     }
 
     private static int freePort() {

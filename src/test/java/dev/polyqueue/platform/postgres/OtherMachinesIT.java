@@ -100,6 +100,51 @@ class OtherMachinesIT {
                 .contains("could not look up effective user ID 54321", "-v /etc/passwd:/etc/passwd:ro");
     }
 
+    /**
+     * As on a Mac, PostgreSQL stays in the server's process group, all of which gets the signal. The shutdown script
+     * keeps the server running until PostgreSQL is back.
+     */
+    @Test
+    void withoutSetsidCtrlCLogsNoErrorButAnotherExitDoes() throws Exception {
+        assertThat(start("""
+                mkdir -p "$DIR/bin" "$DIR/init/shutdown.d"
+                printf '#!/bin/sh\\nexec "$@"\\n' > "$DIR/bin/setsid"
+                chmod +x "$DIR/bin/setsid"
+                echo 'until [ $(grep -c "Restarted PostgreSQL" "$DIR/output") = 2 ]; do sleep 0.05; done' \\
+                  > "$DIR/init/shutdown.d/wait.sh"
+                exec setsid env --default-signal=INT PATH="$DIR/bin:$PATH" "$@" --polyqueue.ephemeral=true \\
+                  --polyqueue.init-scripts.directory="$DIR/init" --logging.level.dev.polyqueue.platform.postgres=debug
+                """)).contains(READY);
+        ProcessHandle postgres = server.children()
+                .filter(child -> child.info().command().orElse("").endsWith("/postgres"))
+                .findFirst()
+                .orElseThrow();
+
+        interrupt(postgres.pid());
+        await().until(() -> output().contains("Restarted PostgreSQL"));
+        String before = output();
+        interrupt(-server.pid());
+
+        assertThat(server.waitFor(2, MINUTES)).isTrue();
+        assertThat(before).containsPattern("ERROR.*exited unexpectedly \\(exit code 0\\)");
+        assertThat(output().substring(before.length()))
+                .containsPattern("DEBUG.*PostgreSQL exited")
+                .containsPattern("DEBUG.*Restarted PostgreSQL")
+                .doesNotContain("ERROR");
+    }
+
+    /** @param pid negative for a process group */
+    private static void interrupt(long pid) throws Exception {
+        assertThat(TestEnvironment.process("bash", "-c", "kill -INT -- " + pid)
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private String output() throws IOException {
+        return Files.readString(directory.resolve("output"), ISO_8859_1);
+    }
+
     private static void assumeNamespaces() {
         assumeTrue(Walkthrough.works("unshare -rm true"), "needs root or user namespaces");
     }
@@ -123,9 +168,7 @@ class OtherMachinesIT {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
         builder.environment().put("JDK_JAVA_OPTIONS", ThinJar.QUICK_START + " -Djava.io.tmpdir=" + temporary);
         server = builder.start();
-        await().atMost(4, MINUTES)
-                .until(() -> !server.isAlive()
-                        || Files.readString(output, ISO_8859_1).contains(READY));
-        return Files.readString(output, ISO_8859_1);
+        await().atMost(4, MINUTES).until(() -> !server.isAlive() || output().contains(READY));
+        return output();
     }
 }
