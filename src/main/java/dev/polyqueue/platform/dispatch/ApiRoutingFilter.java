@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.dispatch;
 
 import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -30,6 +31,11 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         ApiRequest wire = Objects.requireNonNull(ApiRequest.find(request));
+        Optional<String> tooLong = CallerAddress.lengthRefusal(wire, "");
+        if (tooLong.isPresent()) {
+            Problem.of(400, "BadRequest", tooLong.get()).writeTo(response);
+            return;
+        }
         ApiCall call = router.get().detect(wire);
         if (call == null ? admit(wire, response) : router.get().route(call, request)) {
             chain.doFilter(request, response);

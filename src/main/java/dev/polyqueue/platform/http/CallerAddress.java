@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.http;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,29 @@ public final class CallerAddress {
 
     private static final Pattern FORWARDING_HEADER = Pattern.compile("(?i)Forwarded|X-Forwarded-.*|X-Real-IP|Via");
 
+    /** The longest name in DNS, with a final dot and a port. */
+    private static final int MAX_HOST_LENGTH = 260;
+
+    private static final int MAX_BASE_URL_LENGTH = 1_000;
+
     private CallerAddress() {}
+
+    /**
+     * Tells why a request must be refused if its address is too long. Lists repeat the address in every entry, so a
+     * long one could exhaust the heap.
+     *
+     * @param pathPrefix the part of the path that the API appends to {@link #of} in its URLs; may be empty
+     * @return a sentence for the caller, without a full stop; empty if the address is acceptable
+     */
+    public static Optional<String> lengthRefusal(ApiRequest request, String pathPrefix) {
+        String host = request.header("Host");
+        if (host != null && host.length() > MAX_HOST_LENGTH) {
+            return Optional.of("The Host header must not be longer than " + MAX_HOST_LENGTH + " characters");
+        }
+        return of(request).length() + pathPrefix.length() > MAX_BASE_URL_LENGTH
+                ? Optional.of("The base URL must not be longer than " + MAX_BASE_URL_LENGTH + " characters")
+                : Optional.empty();
+    }
 
     /**
      * Returns path and query as the caller wrote and signed them, with the prefix that a proxy says it has removed.

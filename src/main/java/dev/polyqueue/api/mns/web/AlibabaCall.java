@@ -43,6 +43,13 @@ public abstract class AlibabaCall extends ApiCall {
     /** The part of the path that belongs to the client's endpoint, without a trailing slash. */
     protected abstract String pathPrefix();
 
+    /** Refuses a {@link #pathPrefix} that makes the base URL too long. */
+    protected final void checkBaseUrl() {
+        CallerAddress.lengthRefusal(request(), pathPrefix()).ifPresent(reason -> {
+            throw MnsErrors.invalidArgument(reason);
+        });
+    }
+
     /** The code by which this API reports an error. */
     protected String codeOf(MnsException error) {
         return error.code();

@@ -57,6 +57,7 @@ final class MnsCall extends AlibabaCall {
             throw MnsErrors.pageNotAllowed(reason);
         });
         path = MnsPath.parse(request.path(), request.query());
+        checkBaseUrl();
         if (request.isLongerThan(MAX_BODY_BYTES)) {
             throw MnsErrors.requestTooLarge(MAX_BODY_BYTES);
         }

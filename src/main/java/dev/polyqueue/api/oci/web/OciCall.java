@@ -72,6 +72,9 @@ final class OciCall extends ApiCall implements OciCaller {
         request().webPageRefusal().ifPresent(reason -> {
             throw OciErrors.pageNotAllowed(reason);
         });
+        CallerAddress.lengthRefusal(request(), path.prefix()).ifPresent(reason -> {
+            throw OciErrors.invalid(reason);
+        });
         if (request().isLongerThan(MAX_BYTES)) {
             throw OciErrors.payloadTooLarge(MAX_BYTES);
         }

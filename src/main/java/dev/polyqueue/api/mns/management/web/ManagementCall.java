@@ -75,6 +75,7 @@ final class ManagementCall extends AlibabaCall {
         if (!request.method().equals("GET") && !request.method().equals("POST")) {
             throw ManagementErrors.unsupportedMethod(request.method());
         }
+        checkBaseUrl();
         if (request.isLongerThan(MAX_BODY_BYTES)) {
             throw MnsErrors.requestTooLarge(MAX_BODY_BYTES);
         }
