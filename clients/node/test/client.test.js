@@ -41,6 +41,19 @@ test('every criterion selects events', async (t) => {
   }
 });
 
+test('a list of several megabytes is read', async (t) => {
+  const { account, send } = setUp(t);
+  const bodies = [...'abcde'].map((letter) => letter + 'é'.repeat(400_000));
+  for (const body of bodies) await send(body);
+
+  const events = await account.events('orders', 'sent');
+
+  assert.deepEqual(
+    events.map((event) => event.body),
+    bodies,
+  );
+});
+
 test('a check for none warns of a near miss', async (t) => {
   const { account, send } = setUp(t);
   await send('{"order_id": 7}');

@@ -48,6 +48,14 @@ def test_every_criterion_selects_events(account):
         account.expect_none("orders", body={"id": 42})
 
 
+def test_a_list_of_several_megabytes_is_read(account, orders):
+    bodies = [letter + "é" * 400_000 for letter in "abcde"]
+    for body in bodies:
+        orders.send_message(MessageBody=body)
+
+    assert [event["body"] for event in account.events("orders", "sent")] == bodies
+
+
 def test_a_check_for_none_warns_of_a_near_miss(account, orders):
     orders.send_message(MessageBody='{"order_id": 7}')
 

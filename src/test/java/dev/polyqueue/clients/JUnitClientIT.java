@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -107,6 +108,18 @@ class JUnitClientIT {
         Message message = receive().get(0);
         sqs.deleteMessage(delete -> delete.queueUrl(orders).receiptHandle(message.receiptHandle()));
         return message.body();
+    }
+
+    @Test
+    void aListOfSeveralMegabytesIsRead() {
+        List<String> bodies = Stream.of("a", "b", "c", "d", "e")
+                .map(letter -> letter + "é".repeat(400_000))
+                .toList();
+        bodies.forEach(body -> sqs.sendMessage(send -> send.queueUrl(orders).messageBody(body)));
+
+        assertThat(polyqueue.events(Events.sent("orders")))
+                .extracting(MessageEvent::body)
+                .isEqualTo(bodies);
     }
 
     @Test

@@ -62,6 +62,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -247,6 +248,56 @@ class MemoryLimitIT {
 
         // Not awaited, because the transfer timeout would also free the memory.
         assertThat(usedBytes()).isBetween(gauge("limit") / 2, gauge("limit") * 2);
+    }
+
+    /** Each event repeats the body, so the list is larger than the heap. The console shows the body only once. */
+    @Test
+    void aMessageWithHundredsOfEventsCanBeListedAndShown() throws IOException {
+        int extensions = 300;
+        String id = sendAndExtend("extended", "x".repeat(MIB), extensions);
+
+        HttpResponse<InputStream> list =
+                Http.send(request("/_polyqueue/events?queue=extended").build(), BodyHandlers.ofInputStream());
+
+        assertThat(list.statusCode()).isEqualTo(200);
+        try (InputStream body = list.body()) {
+            assertThat(body.transferTo(OutputStream.nullOutputStream())).isGreaterThan((extensions + 2L) * MIB);
+        }
+        String messages = "/_polyqueue/queues/extended/messages";
+        String key = JsonMapper.shared()
+                .readTree(get(messages).body())
+                .findValue("key")
+                .stringValue();
+        for (String path : List.of(messages + "/" + key, "/_polyqueue/tail/message?account=000000000000&id=" + id)) {
+            JsonNode message = JsonMapper.shared().readTree(get(path).body());
+            assertThat(message.get("body").stringValue().length()).as(path).isEqualTo(MIB);
+            assertThat(message.get("history").size()).as(path).isEqualTo(extensions + 2);
+        }
+    }
+
+    /** Each client leaves an event of 2 MiB unread. Together, they would fill the heap. */
+    @Test
+    void clientsThatNeverReadAListOfEventsDoNoHarm() {
+        sendAndExtend("unread-events", QUOTES, 10);
+
+        for (int i = 0; i < 120; i++) { // fewer than the limit for slow clients
+            RawConnection client = begin(rawGet("/_polyqueue/events?queue=unread-events"));
+            await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
+            assertThat(client.status()).isEqualTo(200);
+        }
+    }
+
+    /** Sends a message to a new queue, receives it, and extends its visibility timeout. Returns its ID. */
+    private static String sendAndExtend(String queue, String body, int extensions) {
+        String queueUrl = Clients.createQueue(sqs, queue);
+        send(sqs, queueUrl, body);
+        Message message = receive(queueUrl).get(0);
+        for (int i = 0; i < extensions; i++) {
+            sqs.changeMessageVisibility(change -> change.queueUrl(queueUrl)
+                    .receiptHandle(message.receiptHandle())
+                    .visibilityTimeout(600));
+        }
+        return message.messageId();
     }
 
     /** An API call that returns 1.25 MB without reserving memory first. */

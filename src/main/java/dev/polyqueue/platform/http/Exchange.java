@@ -364,10 +364,14 @@ public final class Exchange implements AsyncListener {
         others.add(this, responseBytes);
     }
 
-    /** Starts the deadline for the current part of a streamed response, unless it has been started. */
-    void awaitReader(AsyncContext streaming) {
+    /**
+     * Starts the deadline for the current part of a streamed response, unless it has been started.
+     *
+     * @param partBytes the size of that part, which stays in memory until the client has read it
+     */
+    void awaitReader(AsyncContext streaming, int partBytes) {
         async = streaming;
-        awaitClient(limits.readers(), 0);
+        awaitClient(limits.readers(), partBytes);
     }
 
     void stopAwaitingClient() {

@@ -28,6 +28,7 @@ public final class StreamedResponse implements WriteListener {
     private final Supplier<CompletableFuture<Optional<byte[]>>> parts;
 
     private byte @Nullable [] next;
+    private int partBytes;
     private boolean flushed = true;
     private boolean waiting;
     private volatile boolean over;
@@ -80,7 +81,7 @@ public final class StreamedResponse implements WriteListener {
             }
         }
         if (!waiting && !over) {
-            exchange.awaitReader(context);
+            exchange.awaitReader(context, partBytes);
         }
     }
 
@@ -94,6 +95,7 @@ public final class StreamedResponse implements WriteListener {
             end();
         } else {
             next = part.get();
+            partBytes = next.length;
             out.setWriteListener(this); // a dispatch removes it
         }
     }

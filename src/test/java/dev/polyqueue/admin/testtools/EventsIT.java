@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class EventsIT {
 
@@ -40,6 +42,31 @@ class EventsIT {
         assertThat(texts(events, "body")).containsOnly("{\"id\":42}");
         assertThat(events.at("/events/1/client").stringValue()).startsWith("127.0.0.1:");
         assertThat(events.at("/events/3/receiveCount").intValue()).isEqualTo(2);
+    }
+
+    /** The lists end within the first part, with a full part, and with a short one. */
+    @Test
+    void aListOver64KibIsStreamedAsTheSameJson() {
+        String queue = account.createQueue("orders");
+        List<String> bodies = new ArrayList<>();
+        for (int size : List.of(1, 60_000, 10_000, 1, 200_000, 200_000, 1)) {
+            bodies.add("x".repeat(size) + "\"é\n");
+            account.send(queue, bodies.get(bodies.size() - 1));
+
+            HttpResponse<String> list =
+                    Http.get(TestServer.shared().url() + "/_polyqueue/events?account=" + account.number);
+
+            assertThat(list.statusCode()).isEqualTo(200);
+            assertThat(list.headers().firstValue("Content-Type")).hasValue("application/json");
+            assertThat(list.headers().firstValue("Content-Language")).isEmpty();
+            assertThat(list.headers().firstValue("Content-Length").isPresent()).isEqualTo(bodies.size() <= 2);
+            JsonNode json = JsonMapper.shared().readTree(list.body());
+            assertThat(json.propertyNames()).containsExactly("events", "cursor");
+            assertThat(json.get("cursor").isString()).isTrue();
+            assertThat(json.get("events").findValuesAsString("body")).isEqualTo(bodies);
+        }
+        assertThat(account.get("events?exactly=1").status()).isEqualTo(409);
+        assertThat(account.get("events?atLeast=8").status()).isEqualTo(408);
     }
 
     @Test

@@ -265,6 +265,32 @@ class MisbehavingClientsIT {
         assertThat(get(poll).length()).isGreaterThan(1_000_000);
     }
 
+    /** The server reads nothing while it responds, but a write fails once it has closed the connection. */
+    @Test
+    void aStalledReaderOfAListOfEventsIsCutOff() throws Exception {
+        HttpRequest send = HttpRequest.newBuilder(URI.create(server.url() + queue))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString("Action=SendMessage&MessageBody=" + "x".repeat(500_000)))
+                .build();
+        HTTP.send(send, BodyHandlers.discarding());
+        for (int i = 0; i < 40; i++) { // more than the sockets can buffer
+            get(queue + "?Action=ReceiveMessage&VisibilityTimeout=0");
+        }
+
+        for (int i = 0; i < THREADS; i++) {
+            Socket client = connect(head("GET", "/_polyqueue/events?queue=" + name));
+            clients.add(client);
+            assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        }
+
+        get("/?Action=ListQueues");
+        for (Socket client : clients) {
+            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS))
+                    .pollInterval(Duration.ofMillis(200))
+                    .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
+        }
+    }
+
     @Test
     void longPollsBeyondTheLimitAreThrottledUnlessThereIsAMessage() throws Exception {
         int limit = new ConnectionLimits(CONNECTIONS).longPolls();

@@ -6,7 +6,6 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.Problem;
@@ -70,8 +69,7 @@ class EventsController {
      *
      * @param cursor the value of {@code after} that selects only later events
      */
-    record Events(
-            @Schema(implementation = EventView[].class) Iterable<EventView> events, String cursor) {}
+    record Events(List<EventView> events, String cursor) {} // for the OpenAPI document; EventList writes the JSON
 
     /**
      * Shows what happened to messages. Returns the matching events since the account's last reset. With
@@ -120,7 +118,7 @@ class EventsController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    Callable<Events> findEvents(
+    Callable<EventList> findEvents(
             TestAccounts accounts,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable Long after,
@@ -136,7 +134,7 @@ class EventsController {
                     database.query(expected.deadline(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
             EventChecker.Found found = checker.check(accounts.names(), after, filter, expected);
             idleWarnings.checked(filter, found.events());
-            return new Events(views(found.events()), String.valueOf(found.cursor()));
+            return new EventList(found, event -> EventView.of(event, names), pool);
         };
     }
 
@@ -170,10 +168,5 @@ class EventsController {
                 event -> EventView.of(event, names),
                 pool);
         StreamedResponse.begin(request, events, events::close);
-    }
-
-    /** Creates the views lazily while the response is written, because each holds a copy of the body. */
-    private Iterable<EventView> views(List<MessageEvent> events) {
-        return () -> events.stream().map(event -> EventView.of(event, names)).iterator();
     }
 }

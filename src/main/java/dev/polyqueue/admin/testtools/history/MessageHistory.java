@@ -7,6 +7,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ public final class MessageHistory {
     /**
      * Returns the story of one copy of a message, oldest event first. It follows the copy through dead-letter queues
      * and redrives, and leaves out other consumer groups' copies. If a topic delivered the message without an envelope
-     * or dead-lettered it, the story begins with its publication.
+     * or dead-lettered it, the story begins with its publication. The events after the first with a body are
+     * {@linkplain EventView#withoutMessage without the message}.
      *
      * @param group the consumer group or dead-letter group that it is or was in
      */
@@ -58,10 +60,21 @@ public final class MessageHistory {
         Stream<MessageEvent> inTopic = abandoned != null
                 ? attempts(abandoned, all)
                 : events.stream().limit(1).flatMap(first -> publication(first, all).stream());
-        return Stream.concat(inTopic, events.stream())
+        return withOneBody(Stream.concat(inTopic, events.stream())
                 .filter(event -> !arrivals.contains(event.number()))
-                .map(event -> EventView.of(event, names))
-                .toList();
+                .toList());
+    }
+
+    /** A message can have thousands of events, and a copy of its body in each would exhaust the heap. */
+    private List<EventView> withOneBody(List<MessageEvent> events) {
+        List<EventView> views = new ArrayList<>();
+        boolean hasBody = false;
+        for (MessageEvent event : events) {
+            EventView view = EventView.of(event, names);
+            views.add(hasBody ? view.withoutMessage() : view);
+            hasBody = hasBody || view.body() != null;
+        }
+        return views;
     }
 
     private static Stream<MessageEvent> linked(List<MessageEvent> all, MessageLinks links, long messageId) {
@@ -172,6 +185,7 @@ public final class MessageHistory {
 
     /**
      * Returns a message's latest events, oldest first, including those under the IDs that it had before or got later.
+     * The events after the first with a body are {@linkplain EventView#withoutMessage without the message}.
      *
      * @param messageId the ID as its API shows it
      */
@@ -183,9 +197,6 @@ public final class MessageHistory {
                 .flatMap(event -> linked(
                         all, new MessageLinks(all, names), event.message().id()))
                 .toList();
-        return events.stream()
-                .skip(Math.max(0, events.size() - limit))
-                .map(event -> EventView.of(event, names))
-                .toList();
+        return withOneBody(events.subList(Math.max(0, events.size() - limit), events.size()));
     }
 }
