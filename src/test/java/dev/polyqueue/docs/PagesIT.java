@@ -2,6 +2,7 @@ package dev.polyqueue.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.Snippet;
@@ -191,6 +192,17 @@ class PagesIT {
                         () -> DocumentBuilderFactory.newDefaultInstance()
                                 .newDocumentBuilder()
                                 .parse(new InputSource(new StringReader("<all>" + xml.code() + "</all>")))));
+    }
+
+    /** PowerShell splits an option such as {@code -Da.b} at the dot, and has another way to continue a line. */
+    @Test
+    void theRunCommandSuitsPowerShell() {
+        assertThat(Snippet.of("README.md"))
+                .map(Snippet::code)
+                .filteredOn(code -> code.contains("java -jar target/polyqueue.jar"))
+                .singleElement(STRING)
+                .hasLineCount(1)
+                .startsWith("mvn -D maven.test.skip=true ");
     }
 
     @Test
