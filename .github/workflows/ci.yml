@@ -98,6 +98,17 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - uses: actions/setup-python@v7
+        with:
+          python-version: '3.14'
+      - name: Run the Maven half of the README's run command in PowerShell
+        shell: pwsh
+        run: |
+          $line = (Select-String -Path README.md -Pattern '<!-- run-command -->' -Context 0, 2).Context.PostContext[1]
+          Invoke-Expression ($line -split '&&')[0]
       - run: scripts/install.sh
       - name: Start the jar and create a queue
         run: |
@@ -107,9 +118,40 @@ jobs:
           curl --fail --silent --show-error --data 'Action=CreateQueue&QueueName=orders' http://127.0.0.1:9324
       - name: Run a test whose client starts its own server
         run: mvn -B -ntp -f examples/spring-boot test -DfailIfNoTests
+      # The runner sets CI to true, which would keep no server. The status command proves that one was kept
+      - name: Run a pytest example with the kept server
+        working-directory: examples/python-worker
+        run: |
+          source ../../scripts/cache.sh
+          python -m pip install boto3 "$cache"/pytest_polyqueue-*.whl
+          CI=false python -m pytest --junitxml=../../target/pytest.xml
+          java -jar "$cache/polyqueue.jar" status | grep '^Process'
+      - name: Run a Node example with the kept server
+        working-directory: examples/node-sqs-consumer
+        run: |
+          source ../../scripts/cache.sh
+          npm install --no-save "$cache/polyqueue-test.tgz"
+          CI=false npm test -- --json --outputFile=../../target/jest.json
+          java -jar "$cache/polyqueue.jar" status | grep '^Process'
+      - name: Stop the kept server
+        if: ${{ !cancelled() }}
+        run: |
+          source scripts/cache.sh
+          java -jar "$cache/polyqueue.jar" stop
       - name: Run the README's test command
         if: runner.os == 'macOS'
         run: mvn -B -ntp verify
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: reports-of-${{ matrix.machine }}
+          path: |
+            target/*-reports/
+            target/*.log
+            target/pytest.xml
+            target/jest.json
+            examples/spring-boot/target/surefire-reports/
+            polyqueue-data/pg*/log
 
   release-rehearsal:
     runs-on: ubuntu-24.04
