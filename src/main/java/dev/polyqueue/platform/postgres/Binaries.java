@@ -50,13 +50,13 @@ record Binaries(Path home) {
     }
 
     /**
-     * Unpacks the programs into the given directory unless they are already there. They never run from the cache,
-     * because it may be deleted at any time, and is inaccessible to the user that runs PostgreSQL when root starts the
-     * server.
+     * Unpacks the programs into the given directory unless they are already there and executable, which those in a
+     * restored backup may not be. They never run from the cache, because it may be deleted at any time, and is
+     * inaccessible to the user that runs PostgreSQL when root starts the server.
      */
     static synchronized Binaries unpackedIn(Path directory, Supplier<Optional<UserCache>> cache) {
         Path home = directory.resolve(name());
-        if (!Files.isDirectory(home) && !unpackFromCache(cache.get(), home)) {
+        if (!Files.isExecutable(new Binaries(home).program("postgres")) && !unpackFromCache(cache.get(), home)) {
             try (InputStream archive = bundledArchive()) {
                 unpack(archive, home);
             } catch (IOException e) {
@@ -113,6 +113,7 @@ record Binaries(Path home) {
         FileSystemUtils.deleteRecursively(incomplete);
         Directories.create(incomplete);
         TarArchives.unpack(archive, incomplete);
+        FileSystemUtils.deleteRecursively(home);
         Files.move(incomplete, home);
     }
 

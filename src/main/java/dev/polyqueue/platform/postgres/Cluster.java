@@ -96,7 +96,7 @@ record Cluster(Path home, boolean durable) {
     private void restrictAccess(LaunchMode mode) {
         // As PostgreSQL's user, because root must not follow that user's links. The extra zero clears the setgid bit
         if (isTooOpen(data()) && mode.tryRun("chmod", List.of("00700", data().toString(), home.toString()))) {
-            log.info("PostgreSQL would refuse the permissions of {}. Changed them and its parent's to 0700", data());
+            log.info("Set {} and its parent to 0700, because PostgreSQL would refuse wider permissions", data());
         }
     }
 

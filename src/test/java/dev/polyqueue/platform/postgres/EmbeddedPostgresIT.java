@@ -54,7 +54,7 @@ class EmbeddedPostgresIT {
         Path file = directory.resolve("pg18/data/PG_VERSION");
         Files.setAttribute(file, "unix:mode", 0660);
 
-        for (int mode : List.of(02770, 0755, 0701, 0750)) {
+        for (int mode : List.of(02770, 0701, 0750)) {
             for (Path each : directories) {
                 Files.setAttribute(each, "unix:mode", mode);
             }
@@ -66,6 +66,21 @@ class EmbeddedPostgresIT {
             }
         }
         assertThat(mode(file)).isEqualTo("660");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aBackupThatWasRestoredWithoutItsModesIsUsable() throws Exception {
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
+            execute(postgres, "CREATE TABLE kept AS SELECT 42 AS x");
+        }
+        for (Path path : Directories.list(directory)) {
+            Directories.setPermissions(path, Files.isDirectory(path) ? "rwxr-xr-x" : "rw-r--r--");
+        }
+
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
+            assertThat(query(postgres, "SELECT x FROM kept")).isEqualTo("42");
+        }
     }
 
     private static String mode(Path file) throws IOException {
