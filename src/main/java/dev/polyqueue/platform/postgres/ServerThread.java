@@ -27,6 +27,9 @@ final class ServerThread extends Thread {
     private static final Duration PREDECESSOR_TIMEOUT = Duration.ofSeconds(30);
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
+    /** How much later than PostgreSQL the JVM may react to a signal that both have received. */
+    private static final long SIGNAL_DELAY_MILLIS = 200;
+
     private final Programs programs;
     private final Cluster cluster;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
@@ -110,6 +113,7 @@ final class ServerThread extends Thread {
 
     private @Nullable PostgresProcess restart(String hint) throws InterruptedException {
         // Without setsid, Ctrl-C stops PostgreSQL too. Requests that are still running need it back
+        closing.await(SIGNAL_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         boolean expected = isJvmShuttingDown();
         log.atLevel(expected ? Level.DEBUG : Level.ERROR)
                 .log("PostgreSQL exited unexpectedly ({}). Restarting it on port {}", hint, port);
