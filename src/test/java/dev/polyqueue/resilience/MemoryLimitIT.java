@@ -275,19 +275,23 @@ class MemoryLimitIT {
         }
     }
 
-    /** Each client leaves an event of 2 MiB unread. Together, they would fill the heap. */
-    @Test
-    void clientsThatNeverReadAListOfEventsDoNoHarm() {
-        sendAndExtend("unread-events", QUOTES, 10);
+    /** Each client holds on to one large event, or to its own copy of many messages. Together, they exceed the heap. */
+    @ParameterizedTest
+    @CsvSource({"1, 1048576, 10, 120", "100, 100000, 0, 40"})
+    void clientsThatNeverReadAListOfEventsDoNoHarm(int messages, int size, int extensions, int clients) {
+        String queue = "unread-events-" + messages;
+        for (int i = 0; i < messages; i++) {
+            sendAndExtend(queue, QUOTES.substring(0, size), extensions);
+        }
 
-        for (int i = 0; i < 120; i++) { // fewer than the limit for slow clients
-            RawConnection client = begin(rawGet("/_polyqueue/events?queue=unread-events"));
+        for (int i = 0; i < clients; i++) { // fewer than the limit for slow clients
+            RawConnection client = begin(rawGet("/_polyqueue/events?queue=" + queue));
             await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
             assertThat(client.status()).isEqualTo(200);
         }
     }
 
-    /** Sends a message to a new queue, receives it, and extends its visibility timeout. Returns its ID. */
+    /** Sends a message to an empty queue, receives it, and extends its visibility timeout. Returns its ID. */
     private static String sendAndExtend(String queue, String body, int extensions) {
         String queueUrl = Clients.createQueue(sqs, queue);
         send(sqs, queueUrl, body);

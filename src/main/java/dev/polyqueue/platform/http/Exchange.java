@@ -367,11 +367,11 @@ public final class Exchange implements AsyncListener {
     /**
      * Starts the deadline for the current part of a streamed response, unless it has been started.
      *
-     * @param partBytes the size of that part, which stays in memory until the client has read it
+     * @param heldBytes the memory that stays in use until the client reads on
      */
-    void awaitReader(AsyncContext streaming, int partBytes) {
+    void awaitReader(AsyncContext streaming, long heldBytes) {
         async = streaming;
-        awaitClient(limits.readers(), partBytes);
+        awaitClient(limits.readers(), heldBytes);
     }
 
     void stopAwaitingClient() {

@@ -26,6 +26,7 @@ public final class StreamedResponse implements WriteListener {
     private volatile AsyncContext context;
     private final ServletOutputStream out;
     private final Supplier<CompletableFuture<Optional<byte[]>>> parts;
+    private final long heldBytes;
 
     private byte @Nullable [] next;
     private int partBytes;
@@ -37,11 +38,13 @@ public final class StreamedResponse implements WriteListener {
             Exchange exchange,
             AsyncContext context,
             ServletOutputStream out,
-            Supplier<CompletableFuture<Optional<byte[]>>> parts) {
+            Supplier<CompletableFuture<Optional<byte[]>>> parts,
+            long heldBytes) {
         this.exchange = exchange;
         this.context = context;
         this.out = out;
         this.parts = parts;
+        this.heldBytes = heldBytes;
     }
 
     /**
@@ -53,11 +56,22 @@ public final class StreamedResponse implements WriteListener {
     public static void begin(
             HttpServletRequest request, Supplier<CompletableFuture<Optional<byte[]>>> parts, Runnable onClose)
             throws IOException {
+        Exchange.of(request).whenClosed(onClose);
+        begin(request, parts, 0);
+    }
+
+    /**
+     * Takes over a response whose parts come from data in memory.
+     *
+     * @param heldBytes the size of that data. It counts as an unread response while the client is not reading
+     */
+    public static void begin(
+            HttpServletRequest request, Supplier<CompletableFuture<Optional<byte[]>>> parts, long heldBytes)
+            throws IOException {
         Exchange exchange = Exchange.of(request);
-        exchange.whenClosed(onClose);
         AsyncContext context = request.startAsync(); // with the container's own response, which is not collected
         ServletOutputStream out = context.getResponse().getOutputStream();
-        StreamedResponse response = new StreamedResponse(exchange, context, out, parts);
+        StreamedResponse response = new StreamedResponse(exchange, context, out, parts, heldBytes);
         exchange.whenClosed(() -> response.over = true);
         out.setWriteListener(response);
     }
@@ -81,7 +95,7 @@ public final class StreamedResponse implements WriteListener {
             }
         }
         if (!waiting && !over) {
-            exchange.awaitReader(context, partBytes);
+            exchange.awaitReader(context, heldBytes + partBytes);
         }
     }
 

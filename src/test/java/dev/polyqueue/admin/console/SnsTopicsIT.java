@@ -29,6 +29,9 @@ class SnsTopicsIT {
         String messageId = sns.publish(topic, "Hello");
 
         assertThat(latestEvent(filtered).at("/messageId").stringValue()).isEqualTo(messageId);
+        assertThat(latestEvent(filtered).has("body"))
+                .as("twenty large bodies could exhaust the heap")
+                .isFalse();
         assertThat(latestEvent(filtered).at("/reason").stringValue()).contains("filter policy");
         assertThat(latestEvent(missing).at("/reason").stringValue()).contains("does not exist");
         assertThat(latestEvent(pending).at("/reason").stringValue()).contains("pending");

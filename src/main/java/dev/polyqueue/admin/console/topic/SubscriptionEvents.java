@@ -7,6 +7,6 @@ import java.util.List;
  * The latest deliveries to a subscription.
  *
  * @param remembered false if the test tools are off, in which case no events are recorded
- * @param events oldest first, at most 20
+ * @param events oldest first, at most 20, without the messages' content
  */
 record SubscriptionEvents(boolean remembered, List<EventView> events) {}

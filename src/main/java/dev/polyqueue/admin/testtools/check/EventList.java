@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.admin.testtools.history.TracedMessage;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.StreamedResponse;
 import jakarta.servlet.http.HttpServletRequest;
@@ -26,8 +27,8 @@ final class EventList implements View {
 
     private static final int PART_BYTES = 64 * 1024;
 
+    private final EventChecker.Found found;
     private final Iterator<MessageEvent> unwritten;
-    private final long cursor;
     private final Function<MessageEvent, EventView> view;
     private final WorkerPool pool;
 
@@ -35,8 +36,8 @@ final class EventList implements View {
     private byte @Nullable [] ahead;
 
     EventList(EventChecker.Found found, Function<MessageEvent, EventView> view, WorkerPool pool) {
+        this.found = found;
         this.unwritten = found.events().iterator();
-        this.cursor = found.cursor();
         this.view = view;
         this.pool = pool;
     }
@@ -51,8 +52,17 @@ final class EventList implements View {
             response.getOutputStream().write(first);
         } else {
             ahead = first;
-            StreamedResponse.begin(request, () -> pool.submit(this::nextPart), () -> {});
+            StreamedResponse.begin(request, () -> pool.submit(this::nextPart), heldBytes());
         }
+    }
+
+    /** Each request decodes its own copy of the history, so a stalled reader keeps these messages in memory. */
+    private long heldBytes() {
+        return found.events().stream()
+                .map(MessageEvent::message)
+                .distinct()
+                .mapToLong(TracedMessage::heapBytes)
+                .sum();
     }
 
     private Optional<byte[]> nextPart() {
@@ -72,7 +82,7 @@ final class EventList implements View {
             }
         }
         if (!unwritten.hasNext()) {
-            part.writeBytes(("],\"cursor\":\"" + cursor + "\"}").getBytes(StandardCharsets.US_ASCII));
+            part.writeBytes(("],\"cursor\":\"" + found.cursor() + "\"}").getBytes(StandardCharsets.US_ASCII));
         }
         return part.toByteArray();
     }

@@ -135,6 +135,15 @@ public record EventView(
 
     /** Returns a copy without the message's ID, group, body and attributes, which are the same in all of its events. */
     public EventView withoutMessage() {
+        return withOnlyId(null);
+    }
+
+    /** Like {@link #withoutMessage}, but keeps the ID, for a list of several messages' events. */
+    EventView withoutContent() {
+        return withOnlyId(messageId);
+    }
+
+    private EventView withOnlyId(@Nullable String id) {
         return new EventView(
                 number,
                 type,
@@ -150,7 +159,7 @@ public record EventView(
                 subscription,
                 subscriptionName,
                 endpoint,
-                null,
+                id,
                 null,
                 null,
                 null,

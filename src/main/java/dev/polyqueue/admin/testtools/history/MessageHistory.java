@@ -129,7 +129,7 @@ public final class MessageHistory {
                 .findFirst();
     }
 
-    /** Returns a subscription's latest push and skip events, oldest first. */
+    /** Returns a subscription's latest push and skip events, oldest first, without the messages' content. */
     public List<EventView> latest(Topic topic, Subscription subscription, int limit) {
         Predicate<Subscription> isIt = each -> each.id() == subscription.id();
         List<MessageEvent> events = history.read(Set.of(topic.account()), name -> 0).stream()
@@ -140,7 +140,7 @@ public final class MessageHistory {
                 .toList();
         return events.stream()
                 .skip(Math.max(0, events.size() - limit))
-                .map(event -> EventView.of(event.narrowedTo(isIt), names))
+                .map(event -> EventView.of(event.narrowedTo(isIt), names).withoutContent())
                 .toList();
     }
 

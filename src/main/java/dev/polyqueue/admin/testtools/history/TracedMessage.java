@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TracedMessage {
 
+    /** A generous estimate for a message or an event, without the message's content. */
+    private static final int OBJECT_BYTES = 200;
+
     private final long id;
     private final @Nullable String messageGroup;
     private final byte @Nullable [] body;
@@ -56,6 +59,11 @@ public final class TracedMessage {
 
     public Attributes attributes() {
         return attributes;
+    }
+
+    /** The approximate heap that this message and its events take. */
+    public synchronized long heapBytes() {
+        return (body == null ? 0 : body.length) + attributes.valueBytes() + (events.size() + 1L) * OBJECT_BYTES;
     }
 
     synchronized void add(MessageEvent event) {
