@@ -118,25 +118,26 @@ jobs:
           curl --fail --silent --show-error --data 'Action=CreateQueue&QueueName=orders' http://127.0.0.1:9324
       - name: Run a test whose client starts its own server
         run: mvn -B -ntp -f examples/spring-boot test -DfailIfNoTests
-      # The runner sets CI to true, which would keep no server. The status command proves that one was kept
-      - name: Run a pytest example with the kept server
+      # The runner sets CI to true, which would keep no server. The last command proves that one was kept
+      - name: Run a pytest example with the kept server, and stop it
         working-directory: examples/python-worker
         run: |
           source ../../scripts/cache.sh
           python -m pip install boto3 "$cache"/pytest_polyqueue-*.whl
           CI=false python -m pytest --junitxml=../../target/pytest.xml
-          java -jar "$cache/polyqueue.jar" status | grep '^Process'
-      - name: Run a Node example with the kept server
+          java -jar "$cache/polyqueue.jar" stop | grep '^Stopped'
+      - name: Run a Node example with the kept server, and stop it
         working-directory: examples/node-sqs-consumer
         run: |
           source ../../scripts/cache.sh
           npm install --no-save "$cache/polyqueue-test.tgz"
           CI=false npm test -- --json --outputFile=../../target/jest.json
-          java -jar "$cache/polyqueue.jar" status | grep '^Process'
-      - name: Stop the kept server
-        if: ${{ !cancelled() }}
+          java -jar "$cache/polyqueue.jar" stop | grep '^Stopped'
+      - name: After a failure, save the kept server's log and stop it
+        if: failure()
         run: |
           source scripts/cache.sh
+          cat "$cache"/servers/*/log > target/kept-server.log || true
           java -jar "$cache/polyqueue.jar" stop
       - name: Run the README's test command
         if: runner.os == 'macOS'
