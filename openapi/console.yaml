@@ -116,7 +116,6 @@ paths:
         schema:
           type: string
           default: ""
-        example: e
       - name: api
         in: query
         description: "Return only this API's queues. Default: all APIs"

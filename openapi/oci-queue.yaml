@@ -77,7 +77,6 @@ paths:
           type: string
           maxLength: 255
           minLength: 1
-        example: billing
       - name: id
         in: query
         description: Return only the resource with this OCID
@@ -740,7 +739,6 @@ paths:
           type: string
           maxLength: 255
           minLength: 1
-        example: executive expenses
       - name: id
         in: query
         description: Return only the resource with this OCID
@@ -1033,7 +1031,7 @@ paths:
       tags:
       - Messages
       summary: Gets messages
-      description: "Waits for a message, and hides the returned messages. The messages in a response either all come from the same channel or all have no channel."
+      description: "Waits for a message, and hides the returned messages. The messages in a response either all come from the same channel or all have no channel. To see a filter at work, put its consumer group's ID into `consumerGroupId`, both here and when you delete the messages."
       operationId: GetMessages
       parameters:
       - name: queueId

@@ -24,7 +24,7 @@ operations:
   listAccounts: {}
   listClocks: {}
   listQueues:
-    parameters: {search: {example: e}, limit: {example: 10}}
+    parameters: {limit: {example: 10}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   exportQueueFile:
     responses:

@@ -102,8 +102,6 @@ operations:
       '409': {$ref: '#/components/responses/CreationConflict'}
       '413': {$ref: '#/components/responses/TooLarge'}
   ListQueues:
-    parameters:
-      displayName: {example: billing}
     responses:
       '200':
         headers: {opc-next-page: {$ref: '#/components/headers/NextPage'}}
@@ -254,8 +252,6 @@ operations:
       '409': {$ref: '#/components/responses/CreationConflict'}
       '413': {$ref: '#/components/responses/TooLarge'}
   ListConsumerGroups:
-    parameters:
-      displayName: {example: executive expenses}
     responses:
       '200':
         headers: {opc-next-page: {$ref: '#/components/headers/NextPage'}}

@@ -16,7 +16,9 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
@@ -148,6 +150,32 @@ class DocumentsTest {
                         .anyMatch(parameter -> parameter.equals(part) || parameter.startsWith(part + "="));
             }
         }
+    }
+
+    /** Swagger UI fills in every example, so an example for one of these filters would hide the user's own data. */
+    @ParameterizedTest
+    @CsvSource({
+        "OCI_QUEUE, ListQueues, displayName",
+        "OCI_QUEUE, ListConsumerGroups, displayName",
+        "CONSOLE, listQueues, search"
+    })
+    void aListsNameFilterStartsEmpty(ApiDocument name, String id, String filter) {
+        Operation list = Document.of(name).operation(id);
+
+        assertThat(list.allParameters())
+                .map(parameter -> parameter.get("name").stringValue())
+                .contains(filter);
+        assertThat(list.parameters())
+                .map(Operation.Parameter::name)
+                .contains("limit")
+                .doesNotContain(filter);
+    }
+
+    @Test
+    void getMessagesSaysHowToSeeAFilterAtWork() {
+        Operation get = Document.of(ApiDocument.OCI_QUEUE).operation("GetMessages");
+
+        assertThat(get.node().get("description").stringValue()).contains("filter", "`consumerGroupId`", "delete");
     }
 
     private static void checkExample(Document document, Operation operation, JsonNode content) {

@@ -52,7 +52,8 @@ class OciMessageController {
 
     /**
      * Gets messages. Waits for a message, and hides the returned messages. The messages in a response either all come
-     * from the same channel or all have no channel.
+     * from the same channel or all have no channel. To see a filter at work, put its consumer group's ID into
+     * {@code consumerGroupId}, both here and when you delete the messages.
      */
     @GetMapping("/messages") // contract section 3.3
     CompletableFuture<GetMessages> getMessages(
