@@ -121,7 +121,7 @@ function events({ sent, received, deleted }, summarize) {
   }));
 }
 
-const depth = (values) => [{ name: 'Messages', kind: 'depth', values, summary: values.at(-1) ?? 0 }];
+const depth = (values, summary = values.at(-1)) => [{ name: 'Messages', kind: 'depth', values, summary }];
 
 /**
  * @param {Schemas['Activity']} activity
@@ -135,7 +135,7 @@ function lastHour(activity, { visible, inFlight, delayed }) {
     h(Chart, {
       ...axis,
       unit: 'in the queue',
-      series: depth(Number.isFinite(now) ? [...activity.messages, now] : activity.messages),
+      series: depth(Number.isFinite(now) ? [...activity.messages, now] : activity.messages, now),
     }),
   ];
 }

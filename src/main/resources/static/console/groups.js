@@ -152,7 +152,7 @@ export class ConsumerGroups extends Component {
         { class: 'number' },
         dead?.visible > 0
           ? a({ class: 'alarm above', href: messages({ group: dead.name }) }, mark('dead'), count(dead.visible))
-          : count(dead?.visible ?? 0),
+          : count(dead ? dead.visible : 0),
       ),
       td(
         { class: 'number commands' },

@@ -256,7 +256,7 @@ export class QueueScreen extends Component {
               'Send message',
             ),
             sources.length > 0 &&
-              button({ type: 'button', disabled: isMoving || !visible, onClick: this.redrive }, 'Redrive all'),
+              button({ type: 'button', disabled: isMoving || visible === 0, onClick: this.redrive }, 'Redrive all'),
             button({ type: 'button', onClick: this.purge }, 'Purge'),
             !this.isGroupPage() && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'),
           ),
@@ -293,20 +293,21 @@ export class QueueScreen extends Component {
   }
 
   /**
-   * Counts the dead letters of the queue or consumer group that the heading names.
+   * Counts the dead letters of the queue or consumer group that the heading names. If the server has omitted some
+   * groups' counts and no other group has dead letters, links to the groups' tab.
    *
    * @param {Queue} queue
    */
   deadLetterLink(queue) {
     const owner = this.isGroupPage() && ownerOf(queue, this.group());
-    const group = queue.groups.find((each) =>
+    const candidates = queue.groups.filter((each) =>
       owner ? each.deadLettersOf === owner.name : each.deadLettersOf && total(each) !== 0,
     );
-    const size = group && (owner ? total(group) : queue.deadLetters);
-    return (
-      size > 0 &&
-      a({ class: 'alarm', href: address({ queue, filters: { group: group.name } }) }, mark('dead'), deadLetters(size))
-    );
+    const size = candidates.length > 0 && (owner ? total(candidates[0]) : queue.deadLetters);
+    // With one consumer group, the queue's dead letters can only be that group's
+    const group = candidates.find((each) => total(each) > 0 || queue.consumerGroupCount === 1);
+    const filters = group ? { group: group.name } : { view: 'groups' };
+    return size > 0 && a({ class: 'alarm', href: address({ queue, filters }) }, mark('dead'), deadLetters(size));
   }
 
   /** @param {Schemas['RedriveView']} redrive */
@@ -346,7 +347,7 @@ export class QueueScreen extends Component {
     const size = (group) =>
       group.enabled || group.deadLettersOf
         ? count(total(group))
-        : `disabled${total(group) > 0 ? `, ${count(total(group))}` : ''}`;
+        : `disabled${total(group) === 0 ? '' : `, ${count(total(group))}`}`;
     return div(
       { class: 'group-menu' },
       label(

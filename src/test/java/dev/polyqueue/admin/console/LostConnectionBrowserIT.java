@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -29,6 +30,7 @@ class LostConnectionBrowserIT {
 
     private static final String LOST = "The server is not responding, so this page may be out of date";
     private static final String QUEUES = "/_polyqueue/queues";
+    private static final List<String> COUNTS = List.of("visible", "inFlight", "delayed");
 
     private final TestServer server = TestServer.shared();
     private final ConsolePages pages = new ConsolePages(server);
@@ -101,6 +103,73 @@ class LostConnectionBrowserIT {
     }
 
     @Test
+    void anOmittedCountOfDeadLettersIsNeitherZeroNorAReasonToLinkToItsGroup() {
+        ObjectNode queue = ociQueue("""
+                capabilities: [{type: CONSUMER_GROUPS}],
+                consumerGroups: [{displayName: billing, deadLetterQueueDeliveryCount: 1}]""");
+        queue.put("deadLetters", 2);
+        ObjectNode primary = group(queue, "primary-dlq");
+        ObjectNode billing = group(queue, "billing-dlq");
+        String deadLetters = ".groups td:nth-last-child(2)";
+
+        primary.remove(COUNTS);
+        billing.remove(COUNTS);
+        show(queue, "?view=groups");
+        pages.seeTexts(deadLetters, "…", "…");
+        assertThat(deadLetterLink()).endsWith("?view=groups");
+        pages.picture("omitted-counts");
+
+        billing.put("visible", 2).put("inFlight", 0).put("delayed", 0);
+        show(queue, "?view=groups");
+        pages.seeTexts(deadLetters, "…", "2");
+        assertThat(deadLetterLink()).endsWith("?group=" + billing.get("name").stringValue());
+
+        primary.put("visible", 0).put("inFlight", 0).put("delayed", 0);
+        billing.remove(COUNTS);
+        show(queue, "?view=groups");
+        pages.seeTexts(deadLetters, "0", "…");
+        assertThat(deadLetterLink()).endsWith("?view=groups");
+
+        queue.withArray("groups").removeIf(billing::equals); // as if billing kept no dead letters
+        show(queue, "?view=groups");
+        pages.seeTexts(deadLetters, "0", "0");
+        assertThat(pages.texts(".heading .alarm")).isEmpty();
+    }
+
+    /** The groups' tab of such a queue lists nothing. */
+    @Test
+    void aQueueWithoutGroupsLinksToItsDeadLettersEvenIfTheirCountIsOmitted() {
+        ObjectNode queue = ociQueue("");
+        queue.put("deadLetters", 2);
+        group(queue, "orders-dlq").remove(COUNTS);
+        show(queue, "");
+
+        assertThat(deadLetterLink()).endsWith("?group=primary-dlq");
+    }
+
+    @Test
+    void aQueueThatHasNotBeenCountedIsNotTakenForEmpty() {
+        ObjectNode queue = ociQueue("");
+        queue.withArray("sources").add("payments");
+        ObjectNode primary = ((ObjectNode) queue.at("/groups/0")).put("enabled", false);
+        String depth = ".chart .depth .value";
+        String option = ".group-menu option:first-child";
+        By redrive = By.xpath("//button[.='Redrive all']");
+
+        show(queue, "?view=activity");
+        pages.seeTexts(depth, "0");
+        pages.seeTexts(option, "Messages (disabled)");
+        assertThat(pages.see(redrive).isEnabled()).isFalse();
+
+        queue.remove(COUNTS);
+        primary.remove(COUNTS);
+        show(queue, "?view=activity");
+        pages.seeTexts(depth, "…");
+        pages.seeTexts(option, "Messages (disabled, …)");
+        assertThat(pages.see(redrive).isEnabled()).isTrue();
+    }
+
+    @Test
     void aFormAppearsOnceItsSchemaCanBeLoaded() {
         intercept("/console/queues.schema.json", answer(504, "text/html", "<h1>Gateway Timeout</h1>"));
         open("new");
@@ -121,6 +190,42 @@ class LostConnectionBrowserIT {
         pages.seeTexts("nav [aria-current]", "Topics");
         pages.seeNoText("This screen could not be shown");
         pages.see(By.cssSelector("main h1"));
+    }
+
+    /** Creates an empty OCI queue that keeps dead letters, and returns its details. */
+    private ObjectNode ociQueue(String settings) {
+        ConsoleClient client = new ConsoleClient(server);
+        client.declare(
+                "oci: {queues: [{displayName: orders, compartmentId: shop, deadLetterQueueDeliveryCount: 1, %s}]}"
+                        .formatted(settings));
+        return (ObjectNode) await().until(
+                        () -> client.get("/orders"),
+                        queue -> queue.get("groups").valueStream().allMatch(group -> group.has("visible")));
+    }
+
+    private static ObjectNode group(JsonNode queue, String displayName) {
+        return (ObjectNode) queue.get("groups")
+                .valueStream()
+                .filter(group -> group.get("displayName").stringValue().equals(displayName))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Opens a queue's page with these details instead of the server's. */
+    private void show(JsonNode queue, String query) {
+        String key = queue.get("key").stringValue();
+        HttpHandler details = answer(200, "application/json", queue.toString());
+        HttpHandler forward = this::forward;
+        handler = exchange ->
+                (exchange.getRequestURI().getPath().equals(QUEUES + "/" + key) ? details : forward).handle(exchange);
+        pages.browser.driver().get("about:blank");
+        open("OCI/%s/%s/%s%s"
+                .formatted(
+                        queue.get("account").stringValue(), queue.get("region").stringValue(), key, query));
+    }
+
+    private String deadLetterLink() {
+        return pages.see(By.cssSelector(".heading .alarm")).getDomAttribute("href");
     }
 
     private void open(String path) {
