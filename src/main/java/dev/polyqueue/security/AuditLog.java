@@ -81,7 +81,8 @@ class AuditLog {
 
     @EventListener
     void loginFailed(OidcLoginFailedEvent event) {
-        log.warn("login-failed user=- address={} reason={}", safe(event.address()), safe(event.reason()));
+        String details = event.details() == null ? "" : " " + event.details();
+        log.warn("login-failed user=- address={} reason={}{}", safe(event.address()), safe(event.reason()), details);
     }
 
     private static String caller(String name, Authentication login) {

@@ -282,7 +282,9 @@ class LoginIT {
     }
 
     @Test
-    void inABrowserTheOpenIdProvidersClaimDeterminesTheRole() {
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void inABrowserTheOpenIdProvidersClaimDeterminesTheRole(CapturedOutput log) {
         try (LoginPages pages = new LoginPages(server.url())) {
             pages.open("/");
             pages.logInAtProvider("admin");
@@ -302,6 +304,37 @@ class LoginIT {
             pages.open("/console/");
             pages.see(By.name("password"));
         }
+        assertThat(log.getOut().lines().filter(line -> line.contains("reason=no_role")))
+                .singleElement()
+                .asString()
+                .endsWith(" reason=no_role");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void aMissingRolesClaimIsNamedInTheLog(CapturedOutput log) {
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/");
+            pages.logInAtProvider(OpenIdProvider.ACCESS_TOKEN_ONLY);
+            pages.seeText("Your account does not have a role on this server");
+        }
+        assertThat(log.getOut().lines().filter(line -> line.contains("reason=no_role")))
+                .singleElement()
+                .asString()
+                .endsWith(" reason=no_role missing_claim=realm_access.roles looked_in=id_token,user_info");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void aCallbackCannotReportAMissingClaim(CapturedOutput log) {
+        Response redirect = send(get("/console/login/oauth2/authorization/sso"));
+        String state = redirect.header("Location").orElseThrow().replaceFirst(".*(state=[^&]+).*", "$1");
+        send(get("/console/login/oauth2/code/sso?error=no_role&error_description=forged&" + state)
+                .with("Cookie", redirect.text().replaceFirst("(?s).*(POLYQUEUE_LOGIN=[^;]+).*", "$1")));
+
+        assertThat(log.getOut().lines()).anyMatch(line -> line.endsWith(address + " reason=no_role"));
     }
 
     /** Otherwise an attacker could log a victim in under the attacker's name. */

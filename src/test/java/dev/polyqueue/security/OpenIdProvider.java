@@ -21,6 +21,7 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.oauth2.core.AuthorizationGrantType;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.server.authorization.OAuth2TokenType;
 import org.springframework.security.oauth2.server.authorization.client.InMemoryRegisteredClientRepository;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClient;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClientRepository;
@@ -37,6 +38,9 @@ import org.springframework.web.servlet.DispatcherServlet;
 final class OpenIdProvider implements AutoCloseable {
 
     static final String PASSWORD = "provider";
+
+    /** An admin whose roles are only in the access token, which is where Keycloak puts them by default. */
+    static final String ACCESS_TOKEN_ONLY = "kim";
 
     private static final String CLIENT = "polyqueue";
 
@@ -132,13 +136,16 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> roles() {
-            return token -> token.getClaims()
-                    .claim("preferred_username", token.getPrincipal().getName())
-                    .claim(
-                            "realm_access",
-                            Map.of(
-                                    "roles",
-                                    List.of("staff", token.getPrincipal().getName())));
+            return token -> {
+                String name = token.getPrincipal().getName();
+                token.getClaims().claim("preferred_username", name);
+                if (!name.equals(ACCESS_TOKEN_ONLY) || OAuth2TokenType.ACCESS_TOKEN.equals(token.getTokenType())) {
+                    token.getClaims()
+                            .claim(
+                                    "realm_access",
+                                    Map.of("roles", List.of("staff", name.equals(ACCESS_TOKEN_ONLY) ? "admin" : name)));
+                }
+            };
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.polyqueue.security.login;
 
 import dev.polyqueue.platform.settings.ConsoleSettings;
+import dev.polyqueue.security.login.ClaimAuthoritiesMapper.MissingClaimException;
 import io.github.bucket4j.Bucket;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -114,7 +115,8 @@ final class OidcLogin {
             throws IOException {
         String code = errorCode(failure);
         if (failureEvents.tryConsume(1)) {
-            events.publishEvent(new OidcLoginFailedEvent(request.getRemoteAddr(), code));
+            String details = failure instanceof MissingClaimException ? failure.getMessage() : null;
+            events.publishEvent(new OidcLoginFailedEvent(request.getRemoteAddr(), code, details));
             if (failure instanceof ProviderUnavailableException) {
                 log.warn("{}", failure.getMessage());
                 log.debug("Cannot use the login provider", failure);
