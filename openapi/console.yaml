@@ -4441,7 +4441,7 @@ components:
           description: "False if the test tools are off, in which case no events are recorded"
         events:
           type: array
-          description: "Oldest first, at most 20"
+          description: "Oldest first, at most 20, without the messages' content"
           items:
             $ref: "#/components/schemas/EventView"
       required:
