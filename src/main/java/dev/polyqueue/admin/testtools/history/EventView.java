@@ -87,10 +87,15 @@ public record EventView(
         @Nullable List<String> reasons) {
 
     public static EventView of(MessageEvent event, SourceNameResolver names) {
+        return of(event, names, true);
+    }
+
+    /** @param withContent whether to include the message's body and attributes, which can be large */
+    static EventView of(MessageEvent event, SourceNameResolver names, boolean withContent) {
         TracedMessage message = event.asDelivered().message();
         EventSource source = event.source();
         boolean inTopic = source instanceof InTopic;
-        byte[] body = message.body();
+        byte[] body = withContent ? message.body() : null;
         List<String> consumerGroups = names.consumerGroups(source);
         Integer attempts = event.attempts() == 0 ? null : event.attempts();
         Subscription subscription = source instanceof InTopic in
@@ -120,7 +125,7 @@ public record EventView(
                 message.messageGroup(),
                 body == null ? null : new String(body, StandardCharsets.UTF_8),
                 body == null ? null : MessageBodies.decoded(body),
-                attributes(message),
+                withContent ? attributes(message) : null,
                 event.visibleAt() == 0 ? null : Instant.ofEpochMilli(event.visibleAt()),
                 inTopic ? null : attempts,
                 event.type() == EventType.RECEIVED ? event.detail() : null,
@@ -135,15 +140,6 @@ public record EventView(
 
     /** Returns a copy without the message's ID, group, body and attributes, which are the same in all of its events. */
     public EventView withoutMessage() {
-        return withOnlyId(null);
-    }
-
-    /** Like {@link #withoutMessage}, but keeps the ID, for a list of several messages' events. */
-    EventView withoutContent() {
-        return withOnlyId(messageId);
-    }
-
-    private EventView withOnlyId(@Nullable String id) {
         return new EventView(
                 number,
                 type,
@@ -159,7 +155,7 @@ public record EventView(
                 subscription,
                 subscriptionName,
                 endpoint,
-                id,
+                null,
                 null,
                 null,
                 null,

@@ -38,8 +38,7 @@ public final class MessageHistory {
     /**
      * Returns the story of one copy of a message, oldest event first. It follows the copy through dead-letter queues
      * and redrives, and leaves out other consumer groups' copies. If a topic delivered the message without an envelope
-     * or dead-lettered it, the story begins with its publication. The events after the first with a body are
-     * {@linkplain EventView#withoutMessage without the message}.
+     * or dead-lettered it, the story begins with its publication. Only the first event with a body includes it.
      *
      * @param group the consumer group or dead-letter group that it is or was in
      */
@@ -70,8 +69,8 @@ public final class MessageHistory {
         List<EventView> views = new ArrayList<>();
         boolean hasBody = false;
         for (MessageEvent event : events) {
-            EventView view = EventView.of(event, names);
-            views.add(hasBody ? view.withoutMessage() : view);
+            EventView view = EventView.of(event, names, !hasBody);
+            views.add(view);
             hasBody = hasBody || view.body() != null;
         }
         return views;
@@ -140,7 +139,7 @@ public final class MessageHistory {
                 .toList();
         return events.stream()
                 .skip(Math.max(0, events.size() - limit))
-                .map(event -> EventView.of(event.narrowedTo(isIt), names).withoutContent())
+                .map(event -> EventView.of(event.narrowedTo(isIt), names, false))
                 .toList();
     }
 
@@ -185,7 +184,7 @@ public final class MessageHistory {
 
     /**
      * Returns a message's latest events, oldest first, including those under the IDs that it had before or got later.
-     * The events after the first with a body are {@linkplain EventView#withoutMessage without the message}.
+     * Only the first event with a body includes it.
      *
      * @param messageId the ID as its API shows it
      */
