@@ -109,7 +109,10 @@ class MemoryLimitIT {
                         functions.baseUrl(),
                         // The clients do not retry, and may reuse an earlier test's connection just as it times out
                         "POLYQUEUE_IDLE_TIMEOUT",
-                        "1h"),
+                        "1h",
+                        // Or else Tomcat would free the memory of clients that don't read, and hide a missing limit
+                        "SERVER_TOMCAT_CONNECTION_TIMEOUT",
+                        "10m"),
                 "-Xmx256m");
         lambda = Clients.lambda(server.url());
         sqs = Clients.sqs(server.url());
@@ -254,7 +257,13 @@ class MemoryLimitIT {
     @Test
     void aMessageWithHundredsOfEventsCanBeListedAndShown() throws IOException {
         int extensions = 300;
-        String id = sendAndExtend("extended", "x".repeat(MIB), extensions);
+        String queueUrl = Clients.createQueue(sqs, "extended");
+        String id = send(sqs, queueUrl, ".".repeat(MIB));
+        String handle = receive(queueUrl).get(0).receiptHandle();
+        for (int i = 0; i < extensions; i++) {
+            sqs.changeMessageVisibility(
+                    change -> change.queueUrl(queueUrl).receiptHandle(handle).visibilityTimeout(600));
+        }
 
         HttpResponse<InputStream> list =
                 Http.send(request("/_polyqueue/events?queue=extended").build(), BodyHandlers.ofInputStream());
@@ -275,33 +284,19 @@ class MemoryLimitIT {
         }
     }
 
-    /** Each client holds on to one large event, or to its own copy of many messages. Together, they exceed the heap. */
-    @ParameterizedTest
-    @CsvSource({"1, 1048576, 10, 120", "100, 100000, 0, 40"})
-    void clientsThatNeverReadAListOfEventsDoNoHarm(int messages, int size, int extensions, int clients) {
-        String queue = "unread-events-" + messages;
-        for (int i = 0; i < messages; i++) {
-            sendAndExtend(queue, QUOTES.substring(0, size), extensions);
+    /** Each client's request has its own copy of the messages. Together, they would exceed the heap. */
+    @Test
+    void clientsThatNeverReadAListOfEventsDoNoHarm() {
+        String queueUrl = Clients.createQueue(sqs, "unread-events");
+        for (int i = 0; i < 56; i++) { // nearly all that the history holds
+            send(sqs, queueUrl, ".".repeat(MIB / 4));
         }
 
-        for (int i = 0; i < clients; i++) { // fewer than the limit for slow clients
-            RawConnection client = begin(rawGet("/_polyqueue/events?queue=" + queue));
+        for (int i = 0; i < 30; i++) { // fewer than the limit for slow clients
+            RawConnection client = begin(rawGet("/_polyqueue/events?queue=unread-events"));
             await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
             assertThat(client.status()).isEqualTo(200);
         }
-    }
-
-    /** Sends a message to an empty queue, receives it, and extends its visibility timeout. Returns its ID. */
-    private static String sendAndExtend(String queue, String body, int extensions) {
-        String queueUrl = Clients.createQueue(sqs, queue);
-        send(sqs, queueUrl, body);
-        Message message = receive(queueUrl).get(0);
-        for (int i = 0; i < extensions; i++) {
-            sqs.changeMessageVisibility(change -> change.queueUrl(queueUrl)
-                    .receiptHandle(message.receiptHandle())
-                    .visibilityTimeout(600));
-        }
-        return message.messageId();
     }
 
     /** An API call that returns 1.25 MB without reserving memory first. */

@@ -71,6 +71,7 @@ class EmbeddedPostgresIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aBackupThatWasRestoredWithoutItsModesIsUsable() throws Exception {
+        Files.delete(directory.resolve("bin")); // a link to the programs that all tests share
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
             execute(postgres, "CREATE TABLE kept AS SELECT 42 AS x");
         }
