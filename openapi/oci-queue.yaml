@@ -1031,7 +1031,7 @@ paths:
       tags:
       - Messages
       summary: Gets messages
-      description: "Waits for a message, and hides the returned messages. The messages in a response either all come from the same channel or all have no channel. To see a filter at work, put its consumer group's ID into `consumerGroupId`, both here and when you delete the messages."
+      description: "Waits for a message, and hides the returned messages. The messages in a response either all come from the same channel or all have no channel. To see a consumer group's filter at work, put its ID into `consumerGroupId`, both here and when you delete the messages."
       operationId: GetMessages
       parameters:
       - name: queueId

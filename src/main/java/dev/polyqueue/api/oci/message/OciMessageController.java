@@ -52,7 +52,7 @@ class OciMessageController {
 
     /**
      * Gets messages. Waits for a message, and hides the returned messages. The messages in a response either all come
-     * from the same channel or all have no channel. To see a filter at work, put its consumer group's ID into
+     * from the same channel or all have no channel. To see a consumer group's filter at work, put its ID into
      * {@code consumerGroupId}, both here and when you delete the messages.
      */
     @GetMapping("/messages") // contract section 3.3
