@@ -52,6 +52,9 @@ install_tools() {
   done
   { command -v chromedriver && { command -v chromium || command -v google-chrome; }; } >/dev/null ||
     missing+=(chromium-headless-shell chromium-driver)
+  # Debian 12 and Ubuntu 24.04 use this name. Ubuntu 26.04 calls the package webkitgtk-webdriver
+  command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
+  { command -v xvfb-run && command -v xauth; } >/dev/null || missing+=(xvfb xauth)
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing+=(postgresql) # the bundled one has no pg_dump
   [[ -d /usr/share/i18n/locales ]] || missing+=(locales)
   [[ -x /usr/bin/go && -d /usr/share/gocode/src/github.com/aws/aws-sdk-go-v2 ]] ||

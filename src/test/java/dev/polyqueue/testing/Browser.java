@@ -36,8 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Browser implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
 
     private static final String SERIOUS_FINDINGS = """
@@ -182,7 +182,8 @@ public final class Browser implements AutoCloseable {
         IDLE.push(driver);
     }
 
-    private static Optional<Path> program(String... names) {
+    /** The first of these programs that is on the {@code PATH}. */
+    static Optional<Path> program(String... names) {
         String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
         return Stream.of(names)
                 .flatMap(name -> Stream.of(path.split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
