@@ -88,13 +88,17 @@ fi
 given="${options[*]} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
 [[ $given =~ -XX:[^[:space:]]*(Tiered|Inline|CompilationMode) ]] || options=("${compiler[@]}" "${options[@]}")
 
+# has_option <pattern>: succeeds if one of the user's JVM options starts with it, wherever Java reads it from
+has_option() {
+  [[ " $given ${_JAVA_OPTIONS:-}" =~ [[:space:]\"\']$1 ]]
+}
+
 # The initial heap is 1/64 of the memory limit. Below 1 GiB, that is too small for the AOT cache's objects, and Java
 # exits. It also exits if the user's initial heap is smaller than our minimum
-sized='[[:space:]"'\'']-(Xms|XX:(Initial|Min)HeapSize=)'
-[[ " $given ${_JAVA_OPTIONS:-}" =~ $sized ]] || options=(-XX:MinHeapSize=32m "${options[@]}")
+has_option '-(Xms|XX:(Initial|Min)HeapSize=)' || options=(-XX:MinHeapSize=32m "${options[@]}")
 
 # Java refuses to start with two garbage collectors
-[[ " ${options[*]} " =~ \ -XX:\+Use(G1|Parallel|Z|Shenandoah)GC\  ]] || options=(-XX:+UseSerialGC "${options[@]}")
+has_option '-XX:\+Use(G1|Parallel|Z|Shenandoah|Epsilon)GC' || options=(-XX:+UseSerialGC "${options[@]}")
 
 # UseCompressedOops is explicit because Java turns it off for very large heaps, such as half the memory of a large
 # machine, and the AOT cache would then be unusable. A throwaway server ignores image.data-dir, and refuses any other

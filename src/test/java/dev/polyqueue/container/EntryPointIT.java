@@ -226,6 +226,24 @@ class EntryPointIT {
         assertThat(options.contains("-XX:MinHeapSize=32m")).as("%s", options).isEqualTo(added);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            A=b                                                           |                     | true
+            JAVA_TOOL_OPTIONS=-XX:-UseG1GC                                | -Dname=-XX:+UseG1GC | true
+            _JAVA_OPTIONS=-XX:+UseMaximumCompactionOnSystemGC             |                     | true
+            A=b                                                           | -XX:+UseG1GC        | false
+            JAVA_OPTS=-Xss1m -XX:+UseShenandoahGC                         |                     | false
+            JAVA_TOOL_OPTIONS=-XX:+UseG1GC                                |                     | false
+            JDK_JAVA_OPTIONS=-Xss1m "-XX:+UseZGC"                         |                     | false
+            _JAVA_OPTIONS=-XX:+UseParallelGC -Xss1m                       |                     | false
+            """)
+    void theSerialCollectorIsUsedUnlessTheUserChoosesAnother(String variable, @Nullable String argument, boolean added)
+            throws Exception {
+        List<String> options = javaArguments(List.of(variable), argument);
+
+        assertThat(options.contains("-XX:+UseSerialGC")).as("%s", options).isEqualTo(added);
+    }
+
     /** What the entry point passes to Java. */
     private List<String> javaArguments(List<String> variables, @Nullable String argument) throws IOException {
         executable("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
