@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Order(1)
 class PagesIT {
 
+    private static final Set<String> SHELL = Set.of("sh", "bash");
     private static final Set<String> RUN = Set.of("sh", "bash", "python", "js");
     /** The languages that snippets may have. Text diagrams and program output have none. */
     private static final Set<String> KNOWN = Set.of(
@@ -87,6 +88,7 @@ class PagesIT {
                             "<Body>Hello again</Body>"));
 
     private static final Pattern OMISSION = Pattern.compile("(?m)^(//|#) \\.\\.\\.$");
+    private static final Pattern SHELL_COMMENT = Pattern.compile("(^|[\\s;&|()])#");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
@@ -196,13 +198,22 @@ class PagesIT {
 
     /** PowerShell splits an option such as {@code -Da.b} at the dot, and has another way to continue a line. */
     @Test
-    void theRunCommandSuitsPowerShell() {
+    void theReadmesCommandsSuitPowerShell() throws IOException {
+        assertThat(Files.readString(Path.of("README.md"))).doesNotContainPattern("-D\\w+\\.");
         assertThat(Snippet.of("README.md"))
                 .map(Snippet::code)
                 .filteredOn(code -> code.contains("java -jar target/polyqueue.jar"))
                 .singleElement(STRING)
                 .hasLineCount(1)
                 .startsWith("mvn -D maven.test.skip=true ");
+    }
+
+    /** At the prompt of zsh, the Mac's shell, {@code #} starts no comment, so the words after it become arguments. */
+    @ParameterizedTest
+    @MethodSource("pagesWithLinks")
+    void shellCommandsHaveNoComments(Path page) {
+        assertThat(snippets(page).filter(snippet -> SHELL.contains(snippet.language())))
+                .allSatisfy(snippet -> assertThat(snippet.code()).doesNotContainPattern(SHELL_COMMENT));
     }
 
     @Test
