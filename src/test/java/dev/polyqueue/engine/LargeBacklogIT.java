@@ -101,12 +101,14 @@ class LargeBacklogIT {
         Queue queue = expired(backlog);
         send(queue, 1, backlog.message);
 
-        await().untilAsserted(() -> {
-            maintenance.removeExpired();
-            assertThat(rows(queue)).isOne();
-        });
+        server.withoutJobs(() -> {
+            await().untilAsserted(() -> {
+                maintenance.removeExpired();
+                assertThat(rows(queue)).isOne();
+            });
 
-        assertThat(engine.receive(queue, 10)).hasSize(1);
+            assertThat(engine.receive(queue, 10)).hasSize(1);
+        });
     }
 
     @ParameterizedTest
@@ -141,9 +143,11 @@ class LargeBacklogIT {
         Queue queue = backlog.variant.create(engine);
         send(queue, BACKLOG, backlog.message);
 
-        server.bean(AccountTime.class).advance(queue.account(), Duration.ofDays(5));
+        server.withoutJobs(() -> {
+            server.bean(AccountTime.class).advance(queue.account(), Duration.ofDays(5));
 
-        assertThat(rows(queue)).isZero();
+            assertThat(rows(queue)).isZero();
+        });
     }
 
     /** A group that looked as if it had been empty for a whole retention period would never be removed. */

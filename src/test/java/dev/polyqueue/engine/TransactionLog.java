@@ -3,7 +3,6 @@ package dev.polyqueue.engine;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -17,7 +16,6 @@ final class TransactionLog {
     static List<String> of(TestServer server, Runnable action) {
         List<String> threads = new CopyOnWriteArrayList<>();
         ConfigurableTransactionManager manager = server.bean(ConfigurableTransactionManager.class);
-        ThreadPoolTaskScheduler jobs = server.bean(ThreadPoolTaskScheduler.class);
         List<TransactionExecutionListener> others = List.copyOf(manager.getTransactionExecutionListeners());
         List<TransactionExecutionListener> all = new CopyOnWriteArrayList<>(others);
         all.add(new TransactionExecutionListener() {
@@ -26,14 +24,14 @@ final class TransactionLog {
                 threads.add(Thread.currentThread().getName());
             }
         });
-        jobs.stop();
-        manager.setTransactionExecutionListeners(all);
-        try {
-            action.run();
-            return List.copyOf(threads);
-        } finally {
-            manager.setTransactionExecutionListeners(others);
-            jobs.start();
-        }
+        server.withoutJobs(() -> {
+            manager.setTransactionExecutionListeners(all);
+            try {
+                action.run();
+            } finally {
+                manager.setTransactionExecutionListeners(others);
+            }
+        });
+        return List.copyOf(threads);
     }
 }

@@ -77,9 +77,12 @@ class UndeliverableBacklogIT {
         SqsQueue queue = queueWith(kind, 2000);
         node.admin().advanceClock(Duration.ofHours(2));
         queue.send(DELIVERABLE);
-        queue.set(QueueAttributeName.MESSAGE_RETENTION_PERIOD, "3600"); // moving the clock past it would remove them
 
-        assertThat(queue.receive(1, 0)).extracting(Message::body).containsExactly(DELIVERABLE);
+        node.server().withoutJobs(() -> {
+            queue.set(QueueAttributeName.MESSAGE_RETENTION_PERIOD, "3600"); // moving the clock would remove them
+
+            assertThat(queue.receive(1, 0)).extracting(Message::body).containsExactly(DELIVERABLE);
+        });
     }
 
     @ParameterizedTest(name = "{0} messages, a wait of {1} s")

@@ -1,5 +1,7 @@
 package dev.polyqueue.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.polyqueue.PolyqueueApplication;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,6 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.Resource;
 import org.springframework.core.type.classreading.MetadataReader;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
  * The complete server within the test's process, on a free port and with its own database.
@@ -142,6 +146,22 @@ public final class TestServer implements AutoCloseable {
     /** Returns the bean of that name. */
     public <T> T bean(String name, Class<T> type) {
         return context().getBean(name, type);
+    }
+
+    /**
+     * Runs an action while no scheduled job runs, so that none can lock the action's rows or do its work. Use it only
+     * on a server that no other test is using.
+     */
+    public void withoutJobs(Runnable action) {
+        ThreadPoolTaskScheduler jobs = bean(ThreadPoolTaskScheduler.class);
+        CompletableFuture<Void> idle = new CompletableFuture<>();
+        jobs.stop(() -> idle.complete(null));
+        try {
+            assertThat(idle).as("the end of the running jobs").succeedsWithin(Patience.TIMEOUT);
+            action.run();
+        } finally {
+            jobs.start();
+        }
     }
 
     /** The server's database. */

@@ -228,15 +228,18 @@ class AccountsIT {
                 CreatedAccount checked = CreatedAccount.with(QUEUES)) {
             polled.get(polled.ocid("billing"));
             checked.tools.get("clock");
-            Map.of(abandoned, 61, young, 30, polled, 61, checked, 61)
-                    .forEach((account, minutes) -> server.database()
-                            .jdbc()
-                            .update(
-                                    "UPDATE test_account SET used_at = used_at - ? WHERE account = ?",
-                                    Duration.ofMinutes(minutes).toMillis(),
-                                    account.tools.number));
 
-            server.bean(TemporaryAccountReaper.class).deleteUnused();
+            // In two steps: a scheduled run would delete an account that aged an hour between its two queries
+            for (int step = 0; step < 2; step++) {
+                Map.of(abandoned, 31, young, 15, polled, 31, checked, 31)
+                        .forEach((account, minutes) -> server.database()
+                                .jdbc()
+                                .update(
+                                        "UPDATE test_account SET used_at = used_at - ? WHERE account = ?",
+                                        Duration.ofMinutes(minutes).toMillis(),
+                                        account.tools.number));
+                server.bean(TemporaryAccountReaper.class).deleteUnused();
+            }
 
             assertThat(abandoned.queues()).isEmpty();
             assertThat(List.of(young, polled, checked))

@@ -158,17 +158,19 @@ class DeadLetterIT {
         }
     }
 
+    /** The FIFO message moves before its source's retention ends, or the background expiry could lock its group. */
     @ParameterizedTest
-    @ValueSource(strings = {"normal", "fifo"})
+    @CsvSource({"normal, 0", "fifo, 30"})
     @Contract(value = "3.11", evidence = Evidence.ASSUMED)
-    void theTargetsRetentionPeriodCountsFromTheFirstSend(String type) throws Exception {
+    void theTargetsRetentionPeriodCountsFromTheFirstSend(String type, int firstStep) throws Exception {
         try (var account = new DeclaredQueues(
                 source(type, 1).replace("name: source", "name: source, MessageRetentionPeriod: 60"),
                 "{name: dead, QueueType: " + type + ", MessageRetentionPeriod: 600}")) {
             account.send("source", "g", "x");
             account.receiveOne("source");
 
-            account.advance("599s");
+            account.advance(firstStep + "s");
+            account.advance((599 - firstStep) + "s");
             assertThat(bodies(account.peek("dead"))).containsExactly("x");
             pass(account, 1);
 
@@ -202,7 +204,9 @@ class DeadLetterIT {
             assertThat(account.receive("source")).isEmpty();
             other.rollback();
 
-            assertThat(bodies(account.receive("dead"))).containsExactly("x");
+            // The move skips a message group that the background expiry is checking
+            await().untilAsserted(
+                            () -> assertThat(bodies(account.receive("dead"))).containsExactly("x"));
         }
     }
 
