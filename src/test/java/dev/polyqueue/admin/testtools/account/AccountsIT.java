@@ -22,7 +22,9 @@ import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -221,25 +223,28 @@ class AccountsIT {
     }
 
     @Test
+    @UsesExclusiveServer
     void anAccountIsDeletedAfterAnHourInWhichNeitherAnApiNorTheTestToolsWereUsed() {
-        try (CreatedAccount abandoned = CreatedAccount.with(QUEUES);
-                CreatedAccount young = CreatedAccount.with(QUEUES);
-                CreatedAccount polled = CreatedAccount.with(QUEUES);
-                CreatedAccount checked = CreatedAccount.with(QUEUES)) {
+        TestServer exclusive = SharedServer.EXCLUSIVE.get();
+        try (CreatedAccount abandoned = CreatedAccount.on(exclusive, QUEUES);
+                CreatedAccount young = CreatedAccount.on(exclusive, QUEUES);
+                CreatedAccount polled = CreatedAccount.on(exclusive, QUEUES);
+                CreatedAccount checked = CreatedAccount.on(exclusive, QUEUES)) {
             polled.get(polled.ocid("billing"));
             checked.tools.get("clock");
 
-            // In two steps: a scheduled run would delete an account that aged an hour between its two queries
-            for (int step = 0; step < 2; step++) {
-                Map.of(abandoned, 31, young, 15, polled, 31, checked, 31)
-                        .forEach((account, minutes) -> server.database()
+            // A scheduled run would delete an account that aged by an hour between its two queries
+            exclusive.withoutJobs(() -> {
+                Map.of(abandoned, 61, young, 30, polled, 61, checked, 61)
+                        .forEach((account, minutes) -> exclusive
+                                .database()
                                 .jdbc()
                                 .update(
                                         "UPDATE test_account SET used_at = used_at - ? WHERE account = ?",
                                         Duration.ofMinutes(minutes).toMillis(),
                                         account.tools.number));
-                server.bean(TemporaryAccountReaper.class).deleteUnused();
-            }
+                exclusive.bean(TemporaryAccountReaper.class).deleteUnused();
+            });
 
             assertThat(abandoned.queues()).isEmpty();
             assertThat(List.of(young, polled, checked))
