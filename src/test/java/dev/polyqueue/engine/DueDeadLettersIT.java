@@ -39,6 +39,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -207,6 +208,7 @@ class DueDeadLettersIT {
     }
 
     @Test
+    @ResourceLock(UnreachableQueueIT.OUTAGE)
     void aTargetSkipsASourceWhoseCitusWorkerIsDown() {
         Route route = route(Source.MNS);
         receiveNew(route, HOUR);
