@@ -39,9 +39,10 @@ class DatabaseStatisticsIT {
 
         try (HeldLock report = snapshotOf(database)) {
             assertThat(statistics.oldestTransaction()).isEmpty();
-            assertThat(statistics.xminHolders())
+            // Only the oldest session is listed, which for a moment can be that of another test's role
+            await().untilAsserted(() -> assertThat(statistics.xminHolders())
                     .anyMatch(holder ->
-                            holder.age() >= TRANSACTIONS && database.user().equals(holder.owner()));
+                            holder.age() >= TRANSACTIONS && database.user().equals(holder.owner())));
         }
     }
 

@@ -8,10 +8,12 @@ import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** The primary consumer group, and what happens to messages while it is disabled. */
 @Contract(value = "4.1", evidence = Evidence.DOCUMENTED)
+@Order(1) // it reads metrics, which name only the server's first 100 queues
 class PrimaryGroupIT {
 
     private final Oci oci = Oci.shared();
