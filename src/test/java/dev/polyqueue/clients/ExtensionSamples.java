@@ -266,8 +266,6 @@ final class ExtensionSamples {
         @RepeatedTest(2)
         void sharesAnAccount(Polyqueue polyqueue) {
             sendTheOnlyOrder(sqs, polyqueue);
-            // The second run must not get the key that the first leaves behind
-            assertThat(System.setProperty("aws.accessKeyId", "original")).isEqualTo(polyqueue.accessKeyId());
         }
     }
 
@@ -323,9 +321,12 @@ final class ExtensionSamples {
     @SpringJUnitConfig(OwnCredentials.class)
     static class WithCachedContext {
 
-        @Test
-        void hasTheProperties(Polyqueue polyqueue) {
+        @RepeatedTest(2)
+        void hasTheProperties(Polyqueue polyqueue, RepetitionInfo repetition) {
             assertThat(System.getProperty("aws.accessKeyId")).isEqualTo(polyqueue.accessKeyId());
+            if (repetition.getCurrentRepetition() == 1) {
+                System.setProperty("aws.accessKeyId", "original"); // the second run must not get this key
+            }
         }
     }
 

@@ -159,7 +159,7 @@ class JUnitExtensionIT {
 
     @Test
     void otherClassesHaveTheirOwnPropertiesWhileASpringContextIsCached() {
-        assertPassed("WithCachedContext", 1);
+        assertPassed("WithCachedContext", 2);
         assertPassed("Unrelated", 1);
     }
 
