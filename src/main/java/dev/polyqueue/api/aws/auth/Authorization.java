@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param credential {@code <key id>/<yyyymmdd>/<region>/<service>/aws4_request}
  * @param timestamp the signing time, such as {@code 20261130T170456Z}
- * @param expires how long a presigned request is valid, in seconds; null if it is not presigned
+ * @param expires how long a presigned request is valid, in seconds; null if the request does not say
  */
 record Authorization(
         String credential,
@@ -40,13 +40,14 @@ record Authorization(
 
     /** @throws AwsException if the signature is missing or incomplete */
     static Authorization of(ApiRequest request) {
+        // The query comes first, or a presigned URL's signature could be repeated in a header, which has no expiry
+        Map<String, String> parameters = signatureParameters(request.query());
+        if (parameters.containsKey("X-Amz-Algorithm")) {
+            return ofQuery(parameters);
+        }
         String header = request.header("Authorization");
-        String query = request.query();
         if (header != null && header.startsWith(VERSION_4)) {
             return ofHeader(header, request);
-        }
-        if (query != null && query.contains(PRESIGNED)) {
-            return ofQuery(query);
         }
         throw AwsError.MISSING_AUTHENTICATION_TOKEN.exception();
     }
@@ -100,19 +101,26 @@ record Authorization(
         }
     }
 
-    private static Authorization ofQuery(String query) {
+    /** Decodes the names as the signature does. Otherwise, encoding a letter of {@code X-Amz-Expires} would hide it. */
+    private static Map<String, String> signatureParameters(@Nullable String query) {
+        if (query == null) {
+            return Map.of();
+        }
         Map<String, String> parameters = new HashMap<>();
         for (String pair : query.split("&")) {
-            if (pair.startsWith("X-Amz-")) {
-                int equals = pair.indexOf('=');
-                parameters.put(
-                        equals < 0 ? pair : pair.substring(0, equals),
-                        CanonicalRequest.decode(equals < 0 ? "" : pair.substring(equals + 1)));
+            int equals = pair.indexOf('=');
+            String name = CanonicalRequest.decode(equals < 0 ? pair : pair.substring(0, equals));
+            if (name.startsWith("X-Amz-")) {
+                parameters.put(name, CanonicalRequest.decode(equals < 0 ? "" : pair.substring(equals + 1)));
             }
         }
+        return parameters;
+    }
+
+    private static Authorization ofQuery(Map<String, String> parameters) {
         checkAlgorithm(parameters.getOrDefault("X-Amz-Algorithm", ""));
         List<String> missing = new ArrayList<>(0);
-        for (String name : List.of("Credential", "Signature", "SignedHeaders", "Date", "Expires")) {
+        for (String name : List.of("Credential", "Signature", "SignedHeaders", "Date")) {
             if (!parameters.containsKey("X-Amz-" + name)) {
                 missing.add("AWS query-string parameters must include 'X-Amz-" + name + "'.");
             }

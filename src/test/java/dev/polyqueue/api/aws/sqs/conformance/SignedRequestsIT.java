@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,7 @@ class SignedRequestsIT {
     private static final String KEY = "123456789012";
     private static final String FORM = "application/x-www-form-urlencoded; charset=utf-8";
     private static final String JSON = "application/x-amz-json-1.0";
+    private static final String EMPTY_SHA256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
     private static TestServer server;
     private static RawSqs http;
@@ -93,7 +95,81 @@ class SignedRequestsIT {
         assertThat(expired.xml("Message")).startsWith("Signature expired: ").endsWith(" - 3600 sec.)");
     }
 
+    /** aws4fetch sets no expiry when it signs a query. */
+    @ParameterizedTest
+    @CsvSource({
+        "sqs, /?Action=ListQueues",
+        "sns, /?Action=ListTopics",
+        "sts, /?Action=GetCallerIdentity",
+        "lambda, /2015-03-31/event-source-mappings"
+    })
+    @Contract(value = "1.9", evidence = Evidence.ASSUMED)
+    void aSignedQueryWithoutAnExpiryWorksForFifteenMinutes(String service, String url) {
+        IntFunction<String> signedIn = minutes -> signQuery(
+                url,
+                Duration.ofMinutes(minutes),
+                request -> request.putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service));
+
+        assertThat(signedIn.apply(0)).doesNotContain("Expires");
+        assertThat(getWithDigest(signedIn.apply(-14)).status()).isEqualTo(200);
+        assertThat(getWithDigest(signedIn.apply(-16)).body()).contains("Signature expired: ", " - 15 min.)");
+        assertThat(getWithDigest(signedIn.apply(16)).body()).contains("Signature not yet current: ");
+        assertThat(getWithDigest(signedIn.apply(-16) + "&X-Amz-Expires=3600").status())
+                .isEqualTo(403);
+    }
+
+    /** Unless a query has an expiry, the Java SDK also signs a header with the empty body's digest. */
+    private static Answer getWithDigest(String url) {
+        return http.send(http.request(url).header("x-amz-content-sha256", EMPTY_SHA256));
+    }
+
+    /** The URL is recent enough to pass if the server overlooked its expiry. */
+    @Test
+    void anExpiredUrlCannotBeRevived() {
+        String url = signQuery(
+                "/?Action=ListQueues",
+                Duration.ofMinutes(-5),
+                request -> request.putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, Duration.ofMinutes(1)));
+
+        refusedAsExpired(http.get(url));
+        refusedAsChanged(http.get(url.replace("&X-Amz-Expires=60", "")));
+        refusedAsChanged(http.get(url.replace("X-Amz-Expires", "x-amz-expires")));
+        refusedAsChanged(http.get(url + "&X-Amz-Expires=3600"));
+        // Other spellings of a name have the same signature
+        refusedAsExpired(http.get(url.replace("X-Amz-Expires", "X-Amz-%45xpires")));
+        refusedAsExpired(http.get(url.replace("X-Amz-Expires", "%58-Amz-Expires")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"X-Amz-Algorithm", "%58-Amz-Algorithm"})
+    void anExpiredUrlsSignatureDoesNotWorkInAHeader(String spelling) {
+        String url = signQuery(
+                "/?Action=ListQueues",
+                Duration.ofMinutes(-5),
+                request -> request.putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, Duration.ofMinutes(1)));
+        UnaryOperator<String> parameter =
+                name -> URI.create(url).getQuery().replaceFirst(".*X-Amz-" + name + "=([^&]*).*", "$1");
+        String header = "AWS4-HMAC-SHA256 Credential=%s, SignedHeaders=host, Signature=%s"
+                .formatted(parameter.apply("Credential"), parameter.apply("Signature"));
+
+        refusedAsExpired(http.send(http.request(url.replace("X-Amz-Algorithm", spelling))
+                .header("Authorization", header)
+                .header("X-Amz-Date", parameter.apply("Date"))));
+    }
+
+    private static void refusedAsExpired(Answer answer) {
+        assertThat(answer.status()).isEqualTo(403);
+        assertThat(answer.xml("Message")).startsWith("Signature expired: ");
+    }
+
     private static Answer presigned(String url, Duration skew) {
+        return http.get(signQuery(
+                url, skew, request -> request.putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, Duration.ofHours(1))));
+    }
+
+    /** Returns the path and the query, with the signature. */
+    private static String signQuery(
+            String url, Duration skew, Consumer<SignRequest.Builder<AwsCredentialsIdentity>> more) {
         SdkHttpRequest signed = sign(
                 "GET",
                 url,
@@ -102,9 +178,8 @@ class SignedRequestsIT {
                 KEY,
                 "secret",
                 skew,
-                request -> request.putProperty(AwsV4HttpSigner.AUTH_LOCATION, AuthLocation.QUERY_STRING)
-                        .putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, Duration.ofHours(1)));
-        return http.get(signed.getUri().toString().substring(server.url().length()));
+                more.andThen(request -> request.putProperty(AwsV4HttpSigner.AUTH_LOCATION, AuthLocation.QUERY_STRING)));
+        return signed.getUri().toString().substring(server.url().length());
     }
 
     @ParameterizedTest
