@@ -6,5 +6,5 @@ import org.jspecify.annotations.Nullable;
 
 /** @param nextToken only if the request has {@code MaxResults} and there are more queues */
 record ListQueuesResult(
-        @QueryName("QueueUrl") List<String> queueUrls,
+        @QueryName(value = "QueueUrl", json = "queueUrls") List<String> queueUrls,
         @Nullable String nextToken) {}

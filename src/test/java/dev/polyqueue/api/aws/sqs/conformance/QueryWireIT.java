@@ -291,6 +291,27 @@ class QueryWireIT {
                 .isEqualTo(Map.of("Attributes", List.of(Map.of("Name", "DelaySeconds", "Value", "0"))));
     }
 
+    /** R's aws.sqs reads this name. */
+    @Test
+    @Contract(value = "1.6", evidence = Evidence.ASSUMED)
+    void listsOfQueuesHaveALowerCaseNameIfTheClientAcceptsJson() {
+        String name = queue + "-listed";
+        String url = http.form("/", "Action=CreateQueue&QueueName=" + name).xml("QueueUrl");
+        String list = "/?Action=ListQueues&QueueNamePrefix=" + name;
+
+        assertThat(http.send(http.request(list).header("Accept", "application/json"))
+                        .body())
+                .contains("\"ListQueuesResult\":{\"queueUrls\":[\"" + url + "\"]}");
+        assertThat(http.send(http.request(path + "?Action=ListDeadLetterSourceQueues")
+                                .header("Accept", "application/json"))
+                        .body())
+                .contains("\"ListDeadLetterSourceQueuesResult\":{\"queueUrls\":[]}");
+        assertThat(http.get(list).xmls("QueueUrl")).containsExactly(url);
+        assertThat(http.json("ListQueues", "{\"QueueNamePrefix\":\"" + name + "\"}")
+                        .json())
+                .isEqualTo(Map.of("QueueUrls", List.of(url)));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"%zz", "%f", "%ff", "%c3%28", "%ed%a0%80"})
     @Contract(value = "1.5", evidence = Evidence.ASSUMED)
