@@ -24,7 +24,7 @@ tags:
   - name: Metrics
     description: Server and queue metrics
   - name: LocalStack
-    description: LocalStack's own endpoints, for scripts and users that rely on them
+    description: LocalStack's own endpoints and the health checks of floci and MiniStack, for scripts and users that rely on them
   - name: ElasticMQ
     description: ElasticMQ's own endpoints, for scripts and users that rely on them
   - name: Documents
@@ -291,6 +291,74 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stage'}
+  /_floci/health:
+    get:
+      operationId: flociHealth
+      tags: [LocalStack]
+      summary: floci's health check
+      description: The response is the same as for `/_localstack/health`.
+      responses:
+        '200':
+          description: Ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+  /_floci/init:
+    get:
+      operationId: flociStages
+      tags: [LocalStack]
+      summary: Completed stages, in floci's format
+      responses:
+        '200':
+          description: Ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FlociStages'}
+              example: {completed: {boot: true, start: true, ready: true, shutdown: false}}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FlociStages'}
+  /_ministack/health:
+    get:
+      operationId: miniStackHealth
+      tags: [LocalStack]
+      summary: MiniStack's health check
+      description: The response is the same as for `/_localstack/health`.
+      responses:
+        '200':
+          description: Ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+  /_ministack/ready:
+    get:
+      operationId: miniStackReady
+      tags: [LocalStack]
+      summary: MiniStack's readiness check
+      description: The response is the same as for `/_localstack/health`.
+      responses:
+        '200':
+          description: Ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
 
   /_aws/sns/sms-messages:
     parameters:
@@ -582,6 +650,18 @@ components:
             READY: {type: boolean}
             SHUTDOWN: {type: boolean}
         scripts: {$ref: '#/components/schemas/InitScripts'}
+    FlociStages:
+      type: object
+      required: [completed]
+      properties:
+        completed:
+          type: object
+          required: [boot, start, ready, shutdown]
+          properties:
+            boot: {type: boolean}
+            start: {type: boolean}
+            ready: {type: boolean}
+            shutdown: {type: boolean}
     Stage:
       type: object
       required: [completed, scripts]

@@ -2,6 +2,7 @@ package dev.polyqueue.admin;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,12 +21,12 @@ import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers LocalStack's health checks for SQS, SNS and STS, so that scripts that wait for LocalStack work unchanged.
- * Many scripts search the text instead of parsing the JSON, so there is a space after each colon, as in LocalStack's
- * answers. Until the server is ready the status is 503, for scripts that look only at the status.
+ * Answers the health checks of LocalStack, floci and MiniStack for SQS, SNS and STS, so that scripts that wait for them
+ * work unchanged. Many scripts search the text instead of parsing the JSON, so LocalStack's answers keep their space
+ * after each colon. Until the server is ready the status is 503, for scripts that look only at the status.
  */
 @RestController
-@RequestMapping(path = "/_localstack", produces = MediaType.APPLICATION_JSON_VALUE)
+@RequestMapping(produces = MediaType.APPLICATION_JSON_VALUE)
 class LocalStackController {
 
     /** Sent by curl and wget within the init scripts of the image. */
@@ -52,7 +53,7 @@ class LocalStackController {
      * LocalStack calls a service {@code available} until its first request and then {@code running}. Scripts search for
      * either, so the answer has both. Init scripts may wait for SQS, which already answers while they run.
      */
-    @GetMapping("/health")
+    @GetMapping({"/_localstack/health", "/_floci/health", "/_ministack/health", "/_ministack/ready"})
     ResponseEntity<String> health(HttpServletRequest request) {
         boolean initialized = scripts.isCompleted(InitStage.READY);
         boolean up = (request.getHeader(INIT_SCRIPT_HEADER) != null && !initialized) || isReady();
@@ -74,7 +75,7 @@ class LocalStackController {
     }
 
     /** Reports which stages are complete, and the state of all init scripts. */
-    @GetMapping("/init")
+    @GetMapping("/_localstack/init")
     ResponseEntity<String> stages() {
         boolean up = isReady();
         String completed = Stream.of(InitStage.values())
@@ -83,7 +84,19 @@ class LocalStackController {
         return answer(up, progress(completed, scripts.all()));
     }
 
-    @GetMapping("/init/{stage}")
+    /** Scripts that wait for floci search for {@code "ready":true}, in lower case and without a space. */
+    @GetMapping("/_floci/init")
+    ResponseEntity<String> flociStages() {
+        boolean up = isReady();
+        return answer(
+                up,
+                Stream.of(InitStage.values())
+                        .map(stage ->
+                                "\"%s\":%s".formatted(stage.name().toLowerCase(Locale.ROOT), isCompleted(stage, up)))
+                        .collect(Collectors.joining(",", "{\"completed\":{", "}}")));
+    }
+
+    @GetMapping("/_localstack/init/{stage}")
     ResponseEntity<String> stage(@PathVariable("stage") String name) {
         InitStage stage = Stream.of(InitStage.values())
                 .filter(each -> each.name().equalsIgnoreCase(name))

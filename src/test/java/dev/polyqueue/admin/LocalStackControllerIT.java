@@ -23,13 +23,20 @@ class LocalStackControllerIT {
         TestServer server = SharedServer.EXCLUSIVE.get();
         setReadiness(ReadinessState.REFUSING_TRAFFIC);
 
-        for (String path : List.of("/_localstack/health", "/_localstack/init", "/_localstack/init/ready")) {
+        for (String path : List.of(
+                "/_localstack/health",
+                "/_localstack/init",
+                "/_localstack/init/ready",
+                "/_floci/health",
+                "/_floci/init",
+                "/_ministack/health",
+                "/_ministack/ready")) {
             HttpResponse<String> answer = Http.get(server.url() + path);
             assertThat(answer.statusCode()).as(path).isEqualTo(503);
             assertThat(answer.body())
                     .as(path)
                     .doesNotContain("running", "available")
-                    .doesNotContain("READY\": true")
+                    .doesNotContain("READY\": true", "ready\":true")
                     .doesNotContain("\"completed\": true");
         }
     }

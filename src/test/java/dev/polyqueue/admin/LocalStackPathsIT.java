@@ -42,7 +42,25 @@ class LocalStackPathsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/_localstack/health", "/_localstack/init", "/_localstack/init/ready"})
+    @ValueSource(strings = {"/_floci/health", "/_ministack/health", "/_ministack/ready"})
+    void otherEmulatorsHealthChecksGetLocalStacksAnswer(String path) {
+        HttpResponse<String> answer = send("GET", path);
+
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.body()).isEqualTo(send("GET", "/_localstack/health").body());
+    }
+
+    @Test
+    void theFlociInitEndpointHasLowerCaseStagesAndNoSpaces() {
+        HttpResponse<String> answer = send("GET", "/_floci/init");
+
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.body())
+                .isEqualTo("{\"completed\":{\"boot\":true,\"start\":true,\"ready\":true,\"shutdown\":false}}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/_localstack/health", "/_localstack/init", "/_localstack/init/ready", "/_floci/health"})
     void localStackEndpointsAnswerHeadRequests(String path) {
         HttpResponse<String> answer = send("HEAD", path);
 
@@ -55,6 +73,7 @@ class LocalStackPathsIT {
         assertThat(send("GET", "/_localstack/plugins").statusCode()).isEqualTo(404);
         assertThat(send("GET", "/_localstack/init/other").statusCode()).isEqualTo(404);
         assertThat(send("POST", "/_localstack/health").statusCode()).isEqualTo(405);
+        assertThat(send("GET", "/_floci/ready").statusCode()).isEqualTo(404);
     }
 
     private HttpResponse<String> send(String method, String path) {

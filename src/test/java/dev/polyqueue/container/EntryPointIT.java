@@ -95,6 +95,8 @@ class EntryPointIT {
                     .until(() -> server.output().contains("3-waits.sh"));
 
             assertThat(get(additional, "/_localstack/health").statusCode()).isEqualTo(503);
+            assertThat(get(additional, "/_ministack/ready").statusCode()).isEqualTo(503);
+            assertThat(get(additional, "/_floci/init").body()).contains("\"start\":true,\"ready\":false");
             assertThat(get(additional, "/_localstack/init/ready").body())
                     .contains("\"completed\": false")
                     .containsSubsequence("1-queues.sh", "SUCCESSFUL", "2-cli.sh", "ERROR", "below.sh", "UNKNOWN");

@@ -170,6 +170,8 @@ class EveryRouteIT {
                 .contains(
                         "GET /actuator/prometheus",
                         "GET /_localstack/health",
+                        "GET /_floci/init",
+                        "GET /_ministack/ready",
                         "POST /_polyqueue/reset",
                         "GET /console/")
                 .anyMatch(route -> route.startsWith("GET /swagger-ui"))
