@@ -109,6 +109,8 @@ class SlowDatabaseIT {
         TestAccount account = TestAccount.on(server, "111111111111").asOperator();
         String queue = account.createQueue("limited");
         account.send(queue, "order");
+        TestAccount unlimited = TestAccount.on(server, "222222222222").asOperator();
+        String charted = unlimited.createQueue("charted");
         network.delayResponses(Duration.ofMillis(800));
         try {
             long slowSince = server.bean(Clock.class).now();
@@ -120,6 +122,7 @@ class SlowDatabaseIT {
         } finally {
             network.delayResponses(Duration.ZERO);
         }
+        unlimited.send(charted, "sent long before the next count");
         await().untilAsserted(() -> assertThatThrownBy(() -> account.send(queue, "over the quota"))
                 .isInstanceOfSatisfying(
                         SqsException.class,
@@ -137,6 +140,10 @@ class SlowDatabaseIT {
                         .body())
                 .containsPattern("polyqueue_queue_messages\\{.*\"limited\".*\"visible\".*} 0");
         await().until(() -> catchThrowable(() -> account.send(queue, "within the quota")) == null);
+        await().untilAsserted(() -> assertThat(
+                        unlimited.get("queues/charted/activity").at("/latest/messages"))
+                .last()
+                .hasToString("1"));
     }
 
     private static int listed(TestAccount account, String field) {

@@ -22,9 +22,6 @@ class ActivityConfiguration {
     @Bean
     LatestActivity latestActivity(DepthCache depths, MessageEventCounter events) {
         return new LatestActivity(
-                () -> depths.snapshot(Duration.ofMillis(500)).map(Snapshot::depths),
-                events::queues,
-                events::count,
-                System::nanoTime);
+                () -> depths.snapshot(Duration.ofMillis(500)), events::queues, events::count, System::nanoTime);
     }
 }

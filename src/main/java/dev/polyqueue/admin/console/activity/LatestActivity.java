@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.activity;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,13 +29,13 @@ final class LatestActivity {
 
     static final int SECONDS = 300;
 
-    /** Sampling continues this long after the last event, so that the queue depth can catch up. */
+    /** The chart continues this long after the last event. If the queue depth lags longer, it is corrected later. */
     private static final int SETTLING_SECONDS = 5;
 
     private static final long KEPT_SECONDS = TimeUnit.HOURS.toSeconds(1);
     private static final int MAX_QUEUES = 500;
 
-    private final Supplier<Optional<List<Depth>>> depths;
+    private final Supplier<Optional<Snapshot>> depths;
     private final Supplier<Set<Long>> queues;
     private final ToLongBiFunction<Event, Long> events;
     private final LongSupplier nanoTime;
@@ -52,7 +53,7 @@ final class LatestActivity {
      * @param nanoTime like {@link System#nanoTime}
      */
     LatestActivity(
-            Supplier<Optional<List<Depth>>> depths,
+            Supplier<Optional<Snapshot>> depths,
             Supplier<Set<Long>> queues,
             ToLongBiFunction<Event, Long> events,
             LongSupplier nanoTime) {
@@ -88,13 +89,27 @@ final class LatestActivity {
         private Counts pending = Counts.NONE;
 
         private long lastEvent;
+
+        /** The number of the count that was current at the last event, and may have missed it. */
+        private long countAtLastEvent;
+
+        /** Whether no count is known to have begun after the last event. Slow counts are far apart. */
+        private boolean awaitsCount;
+
+        boolean isSettling(long second) {
+            return second - lastEvent <= SETTLING_SECONDS;
+        }
     }
 
     @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
     void endSecond() {
         long second = second();
         if (countEvents(second)) {
-            addSamples(second, depths.get().orElse(List.of()));
+            Optional<Snapshot> count = depths.get();
+            addSamples(
+                    second,
+                    count.map(Snapshot::number).orElse(0L),
+                    count.map(Snapshot::depths).orElse(List.of()));
         }
     }
 
@@ -117,29 +132,39 @@ final class LatestActivity {
                 track.pending = new Counts(
                         now.sent - before.sent, now.received - before.received, now.deleted - before.deleted);
                 track.lastEvent = second;
+                track.awaitsCount = true;
                 tracks.put(queue, track);
             }
         }
         tracks.values().removeIf(track -> tracks.size() > MAX_QUEUES || second - track.lastEvent > KEPT_SECONDS);
-        return tracks.values().stream().anyMatch(track -> second - track.lastEvent <= SETTLING_SECONDS);
+        return tracks.values().stream().anyMatch(track -> track.awaitsCount || track.isSettling(second));
     }
 
-    private synchronized void addSamples(long second, List<Depth> counted) {
+    /** @param countNumber 0 if the database is unavailable */
+    private synchronized void addSamples(long second, long countNumber, List<Depth> counted) {
         Map<Long, Depth> byQueue = counted.stream().collect(Collectors.toMap(Depth::queueId, depth -> depth));
         tracks.forEach((queue, track) -> {
-            if (second - track.lastEvent <= SETTLING_SECONDS) {
-                Depth depth = byQueue.get(queue);
-                int before = track.samples.isEmpty() ? 0 : track.samples.getLast().messages;
+            if (second == track.lastEvent) {
+                track.countAtLastEvent = countNumber;
+            }
+            boolean hasCaughtUp = track.awaitsCount && countNumber > track.countAtLastEvent;
+            track.awaitsCount &= !hasCaughtUp;
+            Depth depth = byQueue.get(queue);
+            int before = track.samples.isEmpty() ? 0 : track.samples.getLast().messages;
+            int messages =
+                    depth == null ? before : (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters());
+            if (track.isSettling(second)) {
                 track.samples.add(new Sample(
                         second,
                         (int) track.pending.sent,
                         (int) track.pending.received,
                         (int) track.pending.deleted,
-                        depth == null
-                                ? before
-                                : (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters())));
+                        messages));
                 track.pending = Counts.NONE;
                 track.samples.removeIf(sample -> second - sample.second >= SECONDS);
+            } else if (hasCaughtUp) { // a new sample could push the activity out of the chart, as after an outage
+                Sample last = track.samples.removeLast();
+                track.samples.add(new Sample(last.second, last.sent, last.received, last.deleted, messages));
             }
         });
     }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LatestActivityTest {
 
@@ -20,11 +23,20 @@ class LatestActivityTest {
     private long now;
     private int counts;
 
+    /** Whether counts are up to date. If not, {@link #count} is repeated. */
+    private boolean recounts = true;
+
+    private Optional<Snapshot> count = Optional.empty();
+
     private final LatestActivity latest = new LatestActivity(
             () -> {
                 counts++;
-                return Optional.of(List.of(
-                        new Depth(QUEUE, new QueueKey(Provider.AWS, "1", "here", "orders"), sent, 0, 0, 0, 0, 0, -1)));
+                if (recounts) {
+                    QueueKey key = new QueueKey(Provider.AWS, "1", "here", "orders");
+                    List<Depth> depths = List.of(new Depth(QUEUE, key, sent, 0, 0, 0, 0, 0, -1));
+                    count = Optional.of(new Snapshot(counts, 0, depths, List.of()));
+                }
+                return count;
             },
             () -> Set.of(QUEUE),
             (event, queue) -> event == Event.SENT ? sent : 0,
@@ -54,6 +66,28 @@ class LatestActivityTest {
         assertThat(counts).isEqualTo(13);
         pass(3_600, 0);
         assertThat(latest.of(QUEUE)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void samplingContinuesUntilANewerCountArrives(boolean outage) {
+        pass(1, 2);
+        recounts = false;
+        if (outage) {
+            count = Optional.empty();
+        }
+        pass(2, 60);
+        pass(1_000, 0);
+        recounts = true;
+        pass(1, 0);
+        int countsWhenCaughtUp = counts;
+        pass(100, 0);
+
+        assertThat(latest.of(QUEUE)).isNotNull().satisfies(seconds -> {
+            assertThat(seconds.sent()).containsExactly(2, 60, 60, 0, 0, 0, 0, 0);
+            assertThat(seconds.messages()).containsExactly(2, 2, 2, 2, 2, 2, 2, 122);
+        });
+        assertThat(counts).isEqualTo(countsWhenCaughtUp);
     }
 
     @Test
