@@ -40,9 +40,11 @@ public final class LogCapture implements BeforeEachCallback, AfterEachCallback {
 
     /** The level and the message of each event, such as {@code WARN The database cannot be reached}. */
     public List<String> lines() {
-        return events().stream()
-                .map(event -> event.getLevel() + " " + event.getFormattedMessage())
-                .toList();
+        synchronized (appender) { // which it holds while another thread logs
+            return events().stream()
+                    .map(event -> event.getLevel() + " " + event.getFormattedMessage())
+                    .toList();
+        }
     }
 
     /** The warnings that have a stack trace, as their message, a colon and the exception's message. */

@@ -78,4 +78,11 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @Query(
             "select distinct q.queueKey.region from QueueEntity q where q.queueKey.provider = :provider order by q.queueKey.region")
     List<String> findRegions(Provider provider);
+
+    @Query("""
+            select min(q.queueKey.region) from QueueEntity q
+            where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.region <> :region
+              and q.queueKey.name = :name
+            """)
+    Optional<String> findOtherRegion(Provider provider, String account, String region, String name);
 }

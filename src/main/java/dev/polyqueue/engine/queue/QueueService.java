@@ -326,6 +326,12 @@ public class QueueService {
         return repository.findRegions(provider);
     }
 
+    /** Another region in which the account has a queue of this name; the first in alphabetical order. */
+    @Transactional(readOnly = true)
+    public Optional<String> otherRegionOf(QueueKey key) {
+        return repository.findOtherRegion(key.provider(), key.account(), key.region(), key.name());
+    }
+
     /** A number that changes whenever a queue changes on any server. */
     public long changeNumber() {
         return loader.changeNumber();

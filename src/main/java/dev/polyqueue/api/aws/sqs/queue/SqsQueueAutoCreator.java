@@ -22,13 +22,19 @@ class SqsQueueAutoCreator {
 
     private final QueueService queues;
     private final SqsAccessControl access;
+    private final WrongRegionLog wrongRegions;
     private final boolean enabled;
     private final QueueTemplate template;
 
     SqsQueueAutoCreator(
-            QueueService queues, SqsAccessControl access, SqsSettings settings, @Nullable QueueTemplate template) {
+            QueueService queues,
+            SqsAccessControl access,
+            WrongRegionLog wrongRegions,
+            SqsSettings settings,
+            @Nullable QueueTemplate template) {
         this.queues = queues;
         this.access = access;
+        this.wrongRegions = wrongRegions;
         this.enabled = settings.autoCreateQueues();
         this.template = template == null ? QueueTemplate.DEFAULTS : template;
     }
@@ -43,6 +49,7 @@ class SqsQueueAutoCreator {
         if (!enabled
                 || !QueueNames.isValid(key.name(), QueueNames.kindOf(key.name()))
                 || !access.mayCreate(caller, key)) {
+            wrongRegions.recordMissing(key, caller);
             throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
         }
         return create(key, template);

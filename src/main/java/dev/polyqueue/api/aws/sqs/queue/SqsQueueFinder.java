@@ -22,12 +22,19 @@ public class SqsQueueFinder {
     private final QueueCache cache;
     private final SqsAccessControl access;
     private final SqsQueueAutoCreator autoCreator;
+    private final WrongRegionLog wrongRegions;
     private final AwsSettings settings;
 
-    SqsQueueFinder(QueueCache cache, SqsAccessControl access, SqsQueueAutoCreator autoCreator, AwsSettings settings) {
+    SqsQueueFinder(
+            QueueCache cache,
+            SqsAccessControl access,
+            SqsQueueAutoCreator autoCreator,
+            WrongRegionLog wrongRegions,
+            AwsSettings settings) {
         this.cache = cache;
         this.access = access;
         this.autoCreator = autoCreator;
+        this.wrongRegions = wrongRegions;
         this.settings = settings;
     }
 
@@ -44,6 +51,7 @@ public class SqsQueueFinder {
     /** Like {@link #find}, but never creates the queue. */
     public Queue findExisting(QueueRequest request, AwsCaller caller) {
         return find(request, caller, key -> {
+            wrongRegions.recordMissing(key, caller);
             throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
         });
     }
@@ -90,11 +98,15 @@ public class SqsQueueFinder {
      */
     public Queue findByArn(String text, String parameter, AwsCaller caller) {
         QueueArn arn = QueueArn.parse(text).orElseThrow(() -> SqsError.ARN_FORMAT.exception(parameter));
-        boolean reachable = arn.service().equals("sqs") && arn.region().equals(caller.region());
-        Queue queue = Optional.of(arn.key())
-                .filter(key -> reachable && QueueNames.canExist(key))
-                .flatMap(cache::find)
-                .orElseThrow(() -> SqsError.RESOURCE_MISSING.exception(parameter));
+        QueueKey key = arn.key();
+        if (!arn.service().equals("sqs") || !QueueNames.canExist(key)) {
+            throw SqsError.RESOURCE_MISSING.exception(parameter);
+        }
+        Optional<Queue> found = key.region().equals(caller.region()) ? cache.find(key) : Optional.empty();
+        Queue queue = found.orElseThrow(() -> {
+            wrongRegions.recordMissing(new QueueKey(Provider.AWS, key.account(), caller.region(), key.name()), caller);
+            return SqsError.RESOURCE_MISSING.exception(parameter);
+        });
         access.check(caller, queue);
         return queue;
     }

@@ -28,7 +28,7 @@ class QueuePathTest {
         AwsSettings settings =
                 new AwsSettings("eu-west-1", oneRegion, false, "111111111111", null, List.of("*"), "", List.of());
         return new Call(
-                new SqsQueueFinder(null, null, null, settings),
+                new SqsQueueFinder(null, null, null, null, settings),
                 new AwsCaller(null, null, "111111111111", "eu-west-1", signed, signed));
     }
 
