@@ -4168,6 +4168,9 @@ components:
         account:
           type: string
           description: The caller's account
+        region:
+          type: string
+          description: "The region that the request addressed. Absent if unknown, and for OCI"
         api:
           type: string
           description: "`SQS`, `SNS` (also for STS), `OCI` or `MNS`"

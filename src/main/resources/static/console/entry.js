@@ -127,7 +127,7 @@ export class EntryPanel extends Component {
 
 /** @param {Schemas['RequestView']} request */
 function describe(request) {
-  const { outcome, errorMessage, fault, queue, topic, account, api, caller, durationMillis } = request;
+  const { outcome, errorMessage, fault, queue, topic, account, region, api, caller, durationMillis } = request;
   return [
     facts([
       ['Result', span({ class: outcome === 'succeeded' ? '' : 'alarm' }, result(request))],
@@ -135,6 +135,7 @@ function describe(request) {
       ['Fault', fault && `Hit by fault ${fault}`],
       ['Queue', queue],
       ['Topic', topic],
+      ['Region', region],
       ['Caller', caller],
       ['Duration', `${count(durationMillis)} ms`],
       ['Account', `${account} · ${api.toUpperCase()}`],

@@ -128,6 +128,12 @@ public abstract class AwsCall extends ApiCall {
         return caller().account();
     }
 
+    /** A queue URL can name a different region from the caller's. */
+    @Override
+    public final String region() {
+        return Objects.requireNonNullElseGet(notes().queueRegion(), () -> caller().region());
+    }
+
     /** The URL at which the client reached this server, without a trailing slash. */
     final String endpoint() {
         return settings.urlOf(request());

@@ -97,6 +97,7 @@ public final class AwsCaller implements AwsPrincipal {
     public void recordQueue(QueueKey queue) {
         call.notes().recordDestination(queue.name());
         call.notes().recordQueue(queue.name(), queue.account());
+        call.notes().recordQueueRegion(queue.region());
     }
 
     /** Collects the per-message outcomes of a batch or a receive. */

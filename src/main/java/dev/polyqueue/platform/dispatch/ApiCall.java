@@ -86,6 +86,11 @@ public abstract class ApiCall {
     /** The account of the caller. */
     public abstract String account();
 
+    /** The region that the request addresses; null if this API's requests cannot choose one. */
+    public @Nullable String region() {
+        return null;
+    }
+
     /** Reads the queue name from the request. May query the database, and may throw the API's error. */
     protected @Nullable String findQueueName() {
         return null;

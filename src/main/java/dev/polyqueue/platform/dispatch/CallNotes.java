@@ -8,6 +8,7 @@ public final class CallNotes {
     private final CallEntries entries = new CallEntries();
     private volatile @Nullable String queueName;
     private volatile @Nullable String queueOwner;
+    private volatile @Nullable String queueRegion;
     private volatile @Nullable String destination;
     private volatile @Nullable String faultId;
 
@@ -37,6 +38,16 @@ public final class CallNotes {
     /** The queue's account, if the action has recorded it. */
     public @Nullable String queueOwner() {
         return queueOwner;
+    }
+
+    /** Records the region in which the action has looked for its queue. */
+    public void recordQueueRegion(String region) {
+        queueRegion = region;
+    }
+
+    /** The queue's region, if the action has recorded it. */
+    public @Nullable String queueRegion() {
+        return queueRegion;
     }
 
     /** Records the name of the queue or topic for traces. */

@@ -95,6 +95,10 @@ class FlowBrowserIT {
 
         pages.fill("Show", "Problems");
         pages.seeTexts(".entries td.what", "GetQueueUrl");
+
+        pages.see(By.linkText("GetQueueUrl")).click();
+        pages.see(By.xpath("//article[@aria-label='Request']//dt[.='Region']/following-sibling::dd[1][.='us-east-1']"));
+        pages.picture("tail-request");
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -98,6 +99,9 @@ class RequestsIT {
                             "MNS ReceiveMessage mails 404 succeeded 0 2",
                             "MNS PublishMessage news 404 failed TopicNotExist 1");
             assertThat(requests.toString()).doesNotContain("confidential", message.receiptHandle(), receipt);
+            assertThat(requests)
+                    .extracting(request -> text(request, "api", "region"))
+                    .containsOnly("SQS us-east-1", "OCI", "MNS cn-local");
             JsonNode send = requests.get(0);
             assertThat(text(send, "account", "caller")).startsWith(own.number + " 127.0.0.1:");
             assertThat(send.path("number").longValue())
@@ -226,6 +230,30 @@ class RequestsIT {
 
         assertThat(account.requests("action=ReceiveMessage&exactly=5")).hasSize(1);
         assertThat(account.requests("exactly=3&after=" + cursor)).hasSize(1);
+    }
+
+    @Test
+    void requestsHaveTheirRegionAndEmptyReceivesShareAnEntryOnlyWithinIt() {
+        String orders = account.createQueue("orders");
+        account.createQueueIn("eu-west-1", "orders");
+        try (SqsClient ireland = account.sqsIn("eu-west-1")) {
+            for (int i = 0; i < 2; i++) {
+                account.receive(orders);
+                ireland.receiveMessage(request -> request.queueUrl(orders));
+            }
+            assertThatThrownBy(() -> ireland.getQueueUrl(request -> request.queueName("missing")))
+                    .isInstanceOf(SqsException.class);
+        }
+        account.receive(orders.replace("/" + account.number, "/queue/eu-west-1/" + account.number));
+
+        assertThat(account.requests(""))
+                .extracting(request -> text(request, "action", "region", "count"))
+                .containsExactly(
+                        "CreateQueue us-east-1 1",
+                        "CreateQueue eu-west-1 1",
+                        "ReceiveMessage us-east-1 2",
+                        "GetQueueUrl eu-west-1 1",
+                        "ReceiveMessage eu-west-1 3");
     }
 
     @Test

@@ -53,8 +53,13 @@ public final class TestAccount {
                 .build();
     }
 
+    /** A client for another region, which the caller must close. */
+    SqsClient sqsIn(String region) {
+        return client(url, number, Region.of(region));
+    }
+
     void createQueueIn(String region, String name) {
-        try (SqsClient client = client(url, number, Region.of(region))) {
+        try (SqsClient client = sqsIn(region)) {
             client.createQueue(request -> request.queueName(name));
         }
     }

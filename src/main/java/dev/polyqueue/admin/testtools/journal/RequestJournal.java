@@ -108,6 +108,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         String queue = Redaction.name(call.knownQueueName());
         String shownQueue = Redaction.name(call.shownQueueName());
         String consumerGroup = Redaction.name(call.consumerGroupName());
+        String region = Redaction.name(regionOf(call));
         String topic = Redaction.name(call.topicName());
         Instant time = Instant.ofEpochMilli(clocks.now(account));
         synchronized (this) { // keeps entries in number order, so that cursors miss none
@@ -117,6 +118,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                     number,
                     time,
                     account,
+                    region,
                     call.api().name(),
                     Objects.requireNonNullElse(call.action(), UNKNOWN_ACTION),
                     shownQueue,
@@ -154,6 +156,14 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
             return call.account();
         } catch (RuntimeException refused) { // the request failed because its account is invalid
             return apis.get().of(call.api().provider()).defaultAccount();
+        }
+    }
+
+    private static @Nullable String regionOf(ApiCall call) {
+        try {
+            return call.region();
+        } catch (RuntimeException refused) { // as in accountOf
+            return null;
         }
     }
 

@@ -40,11 +40,13 @@ final class RequestLog {
 
     private record QueueName(
             String account,
+            @Nullable String region,
             String api,
             @Nullable String queue,
             @Nullable String consumerGroup) {
         static QueueName of(RequestView request) {
-            return new QueueName(request.account(), request.api(), request.plainName(), request.consumerGroup());
+            return new QueueName(
+                    request.account(), request.region(), request.api(), request.plainName(), request.consumerGroup());
         }
     }
 
@@ -55,7 +57,8 @@ final class RequestLog {
     private record Entry(RequestView request, String owner, long @Nullable [] repeats) {
 
         int bytes() {
-            int characters = length(request.queue())
+            int characters = length(request.region())
+                    + length(request.queue())
                     + length(request.consumerGroup())
                     + length(request.topic())
                     + length(request.errorMessage());

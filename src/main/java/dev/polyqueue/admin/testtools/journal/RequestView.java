@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code number}
  * @param time when the response was sent, on the account's clock
  * @param account the caller's account
+ * @param region the region that the request addressed. Absent if unknown, and for OCI
  * @param api {@code SQS}, {@code SNS} (also for STS), {@code OCI} or {@code MNS}
  * @param action {@code unknown} if the API has no such action, or rejected the request before reading it
  * @param queue the name in the request, whether or not the queue exists. For OCI, the display name if the queue was
@@ -43,6 +44,7 @@ public record RequestView(
         long firstNumber,
         Instant time,
         String account,
+        @Nullable String region,
         String api,
         String action,
         @Nullable String queue,
@@ -87,6 +89,7 @@ public record RequestView(
                 first,
                 time,
                 account,
+                region,
                 api,
                 action,
                 queue,

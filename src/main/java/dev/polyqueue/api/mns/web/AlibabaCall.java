@@ -101,10 +101,19 @@ public abstract class AlibabaCall extends ApiCall {
         return keyId != null && ACCOUNT_KEY.matcher(keyId).matches() ? keyId : null;
     }
 
-    /** Does not create the caller: one created before authentication would be cached with all rights. */
     @Override
     public final String account() {
-        return (caller != null ? caller.account() : addressedAccount((Key<?>) principal())).id();
+        return callersAccount().id();
+    }
+
+    @Override
+    public final String region() {
+        return callersAccount().region();
+    }
+
+    /** Does not create the caller: one created before authentication would be cached with all rights. */
+    private Account callersAccount() {
+        return caller != null ? caller.account() : addressedAccount((Key<?>) principal());
     }
 
     /** Scheme, host and port of this server as the client sees them. */

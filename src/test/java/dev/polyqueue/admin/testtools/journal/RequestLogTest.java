@@ -77,6 +77,7 @@ class RequestLogTest {
                         number,
                         Instant.EPOCH,
                         account,
+                        "us-east-1",
                         "SQS",
                         "ReceiveMessage",
                         queue,
