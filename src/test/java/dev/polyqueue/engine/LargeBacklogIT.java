@@ -143,11 +143,9 @@ class LargeBacklogIT {
         Queue queue = backlog.variant.create(engine);
         send(queue, BACKLOG, backlog.message);
 
-        server.withoutJobs(() -> {
-            server.bean(AccountTime.class).advance(queue.account(), Duration.ofDays(5));
+        server.bean(AccountTime.class).advance(queue.account(), Duration.ofDays(5));
 
-            assertThat(rows(queue)).isZero();
-        });
+        assertThat(rows(queue)).isZero();
     }
 
     /** A group that looked as if it had been empty for a whole retention period would never be removed. */

@@ -22,6 +22,11 @@ public final class Breakpoint implements AutoCloseable {
 
     /** @param event as in {@code CREATE TRIGGER}, such as {@code UPDATE ON fifo_delivery} */
     public Breakpoint(TestDatabase database, String event) {
+        this(database, event, "true");
+    }
+
+    /** @param condition selects the rows, such as {@code OLD.queue_id = 1} */
+    public Breakpoint(TestDatabase database, String event, String condition) {
         // Dropping a trigger would wait for the halted transaction, so it stays. A new key makes it harmless.
         long key = UUID.randomUUID().getMostSignificantBits() >>> 1;
         Set<TestDatabase> nodes = new HashSet<>(database.messageNodes());
@@ -32,8 +37,8 @@ public final class Breakpoint implements AutoCloseable {
         database.createTriggers("""
                 CREATE FUNCTION breakpoint_%1$d() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS
                 $$ BEGIN PERFORM pg_advisory_xact_lock_shared(%1$d); RETURN NULL; END $$;
-                CREATE TRIGGER breakpoint_%1$d AFTER %2$s FOR EACH ROW EXECUTE FUNCTION breakpoint_%1$d()
-                """.formatted(key, event));
+                CREATE TRIGGER breakpoint_%1$d AFTER %2$s FOR EACH ROW WHEN (%3$s) EXECUTE FUNCTION breakpoint_%1$d()
+                """.formatted(key, event, condition));
     }
 
     /** Waits until a transaction has halted, and returns the process id of its backend. */

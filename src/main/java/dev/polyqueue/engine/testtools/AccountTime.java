@@ -1,9 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.engine.concurrent.Futures;
-import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
@@ -16,14 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Advances, freezes and resets the clock of an account. Calls block, and those for the same account run one after
- * another. The clocks are saved, so they survive a restart.
+ * another, and never overlap the background expiry of a moved clock. The clocks are saved, so they survive a restart.
  */
 public final class AccountTime {
 
@@ -37,8 +31,6 @@ public final class AccountTime {
     private final ServerConsumers consumers;
     private final Duration maxWait;
     private final ExecutorService executor;
-    private final LoadingCache<String, Lock> locks =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(account -> new ReentrantLock(true));
 
     /**
      * @param maxWait the longest wait for endpoints, each time
@@ -73,7 +65,7 @@ public final class AccountTime {
      * got the messages that became visible. It waits for running function invocations, and for those that it causes.
      */
     public Due advance(String account, Duration by) {
-        return exclusively(account, () -> {
+        return clocks.exclusively(account, () -> {
             Futures.await(consumers.awaitIdle(account, maxWait));
             long now = clocks.now(account);
             long until = now + by.toMillis();
@@ -83,7 +75,7 @@ public final class AccountTime {
             Futures.await(pushes.fastForward(account, until, maxWait, executor));
             clocks.skipTo(account, until);
             moveDueDeadLetters(account); // before expiry: the target may retain them longer
-            for (boolean more = due.expired() > 0; more; ) {
+            for (boolean more = true; more; ) {
                 more = query(() -> accounts.removeExpired(account, until)) > 0;
             }
             clocks.advanceTo(account, until); // only now are the receivers woken
@@ -114,7 +106,7 @@ public final class AccountTime {
     }
 
     private void change(String account, Consumer<String> change) {
-        exclusively(account, () -> {
+        clocks.exclusively(account, () -> {
             change.accept(account);
             update(() -> savedClocks.save(account, clocks.now(account)));
             return true;
@@ -127,7 +119,7 @@ public final class AccountTime {
      */
     public void returnToRealTime(String account) {
         // Receives are paused: a visibility timeout set after the reset would be moved back like the older ones.
-        exclusively(
+        clocks.exclusively(
                 account,
                 () -> receivers.whilePaused(Set.of(account), () -> {
                     releaseHeldMessages(account);
@@ -159,10 +151,6 @@ public final class AccountTime {
             clocks.restore(account, lead, frozenAt);
             throw failure;
         }
-    }
-
-    private <T> T exclusively(String account, Supplier<T> call) {
-        return Locks.holding(locks.get(account), Futures.MAX_WAIT, call);
     }
 
     private <T> T query(Callable<T> query) {

@@ -5,100 +5,114 @@ import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
  * Counts and removes an account's messages by age. The statements read all of the account's messages, so unlike those
- * of {@link dev.polyqueue.engine.message.maintenance.MessageMaintenanceService} they find every expired one.
+ * of {@link dev.polyqueue.engine.message.maintenance.MessageMaintenanceService} they find every expired one. Like
+ * those, they leave MNS dead letters that have not been able to move yet.
  */
 @Repository
 class DueMessageRepository {
 
     private static final int MAX_PER_STEP = 1_000;
 
+    /** <code>${kept}</code>: a table of {@link AccountConsumerGroup}s. */
+    private static final Map<String, String> KEPT = Map.of("kept", """
+            unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[], :deadLetterAfter::int4[],
+                   :targetRetention::int8[])
+            AS kept(consumer_group_id, fifo, retention, dead_letter_after, target_retention)""");
+
     /**
      * Counts the messages that become visible by {@code :until} without expiring, and those that have expired by then.
-     * Each consumer group is looked up in only one table, depending on whether its queue is FIFO.
+     * Each consumer group is looked up in only one table, depending on whether its queue is FIFO. An MNS message that
+     * becomes a dead letter by then has the retention period of its target.
      */
-    private static final String COUNT = CitusSql.expand("""
-            SELECT count(*) FILTER (WHERE message.visible_at > :now AND message.visible_at <= :until
-                                      AND message.sent_at > :until - kept.retention) AS visible,
-                   count(*) FILTER (WHERE message.sent_at <= :until - kept.retention) AS expired
-            FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
-            CROSS JOIN LATERAL (
-              SELECT visible_at, sent_at FROM delivery
-              WHERE ${inShard(queue_id)} AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
-              UNION ALL
-              SELECT visible_at, sent_at FROM fifo_delivery
-              WHERE ${inShard(queue_id)} AND kept.fifo AND consumer_group_id = kept.consumer_group_id
+    private static final String COUNT = MessageSql.expand("""
+            SELECT count(*) FILTER (WHERE visible_at > :now AND visible_at <= :until AND expires_at > :until) AS visible,
+                   count(*) FILTER (WHERE expires_at <= :until) AS expired
+            FROM (
+              SELECT visible_at,
+                     sent_at + CASE WHEN ${isDeadLetter(kept)} AND visible_at <= :until THEN kept.target_retention
+                                    ELSE kept.retention END AS expires_at
+              FROM ${kept}
+              CROSS JOIN LATERAL (
+                SELECT visible_at, sent_at, receive_count FROM delivery
+                WHERE ${inShard(queue_id)} AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
+                UNION ALL
+                SELECT visible_at, sent_at, receive_count FROM fifo_delivery
+                WHERE ${inShard(queue_id)} AND kept.fifo AND consumer_group_id = kept.consumer_group_id) AS stored
               ) AS message
-            """);
+            """, KEPT);
 
     /**
      * Deletes some expired messages of standard queues, and returns their IDs by queue. Skips messages that another
      * transaction has locked. The inner query finds and locks the rows, and the DELETE addresses them by {@code ctid},
      * their physical position.
      */
-    private static final String REMOVE_EXPIRED = CitusSql.expand("""
+    private static final String REMOVE_EXPIRED = MessageSql.expand("""
             WITH gone AS (
               DELETE FROM delivery WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
-                FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+                FROM ${kept}
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
-                  WHERE ${inShard(queue_id)}
-                    AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id AND sent_at <= :now - kept.retention
+                  WHERE ${inShard(queue_id)} AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
+                    AND sent_at <= :now - kept.retention AND NOT ${isDeadLetter(kept)}
                   LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 LIMIT :limit))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
-            """);
+            """, KEPT);
 
     /**
      * Locks some FIFO message groups that contain an expired message. Locks them in name order, like all other
      * transactions, to avoid deadlocks.
      */
-    private static final String LOCK_EXPIRED_GROUPS = CitusSql.expand("""
-            SELECT locked.*, :now - kept.retention AS expired_until
-            FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+    private static final String LOCK_EXPIRED_GROUPS = MessageSql.expand("""
+            SELECT locked.*, kept.retention, kept.dead_letter_after
+            FROM ${kept}
             CROSS JOIN LATERAL (
               SELECT queue_id, consumer_group_id, message_group FROM fifo_message_group AS candidate
               WHERE ${inShard(queue_id)}
                 AND kept.fifo AND consumer_group_id = kept.consumer_group_id AND (
                   SELECT true FROM fifo_delivery
                   WHERE ${inShard(queue_id)} AND consumer_group_id = candidate.consumer_group_id
-                    AND message_group = candidate.message_group AND sent_at <= :now - kept.retention LIMIT 1)
+                    AND message_group = candidate.message_group
+                    AND sent_at <= :now - kept.retention AND NOT ${isDeadLetter(kept)} LIMIT 1)
               ORDER BY message_group LIMIT :limit FOR UPDATE) AS locked
             LIMIT :limit
-            """);
+            """, KEPT);
 
     /**
      * Deletes some expired messages of the message groups that {@link #LOCK_EXPIRED_GROUPS} has locked, and returns
      * their IDs by queue.
      */
-    private static final String REMOVE_EXPIRED_FIFO = CitusSql.expand("""
+    private static final String REMOVE_EXPIRED_FIFO = MessageSql.expand("""
             WITH gone AS (
               DELETE FROM fifo_delivery WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
-                FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :expiredUntil::int8[])
-                     AS locked(consumer_group_id, message_group, expired_until)
+                FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :retention::int8[], :deadLetterAfter::int4[])
+                     AS locked(consumer_group_id, message_group, retention, dead_letter_after)
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM fifo_delivery
                   WHERE ${inShard(queue_id)} AND consumer_group_id = locked.consumer_group_id
-                    AND message_group = locked.message_group AND sent_at <= locked.expired_until
+                    AND message_group = locked.message_group
+                    AND sent_at <= :now - locked.retention AND NOT ${isDeadLetter(locked)}
                   ORDER BY sequence LIMIT :limit FOR UPDATE) AS expired
                 LIMIT :limit))
               RETURNING queue_id, id)
@@ -136,8 +150,8 @@ class DueMessageRepository {
         }
     }
 
-    /** @param expiredUntil messages that were sent at this time or earlier have expired */
-    private record Locked(MessageGroupKey key, long expiredUntil) {}
+    /** A locked message group, with the settings of its {@link AccountConsumerGroup}. */
+    private record Locked(MessageGroupKey key, long retention, int deadLetterAfter) {}
 
     Due count(String account, long now, long until) {
         return shardsOf(account).stream()
@@ -165,14 +179,17 @@ class DueMessageRepository {
                                     row.getLong("queue_id"),
                                     row.getInt("consumer_group_id"),
                                     row.getString("message_group")),
-                            row.getLong("expired_until")))
+                            row.getLong("retention"),
+                            row.getInt("dead_letter_after")))
                     .list();
             if (!locked.isEmpty()) {
                 List<MessageGroupKey> groups = locked.stream().map(Locked::key).toList();
                 removed.addAll(shard.sql(jdbc, REMOVE_EXPIRED_FIFO)
                         .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
                         .param("messageGroup", texts(groups, MessageGroupKey::name))
-                        .param("expiredUntil", longs(locked, Locked::expiredUntil))
+                        .param("retention", longs(locked, Locked::retention))
+                        .param("deadLetterAfter", ints(locked, Locked::deadLetterAfter))
+                        .param("now", now)
                         .param("limit", MAX_PER_STEP)
                         .query((row, n) -> Expired.of(row))
                         .list());
@@ -192,6 +209,8 @@ class DueMessageRepository {
                 .param("consumerGroupId", ints(shard.rows(), AccountConsumerGroup::id))
                 .param("fifo", booleans(shard.rows(), AccountConsumerGroup::fifo))
                 .param("retention", longs(shard.rows(), AccountConsumerGroup::retention))
+                .param("deadLetterAfter", ints(shard.rows(), AccountConsumerGroup::deadLetterAfter))
+                .param("targetRetention", longs(shard.rows(), AccountConsumerGroup::targetRetention))
                 .param("now", now);
     }
 }

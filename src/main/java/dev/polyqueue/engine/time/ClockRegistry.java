@@ -1,13 +1,22 @@
 package dev.polyqueue.engine.time;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.Locks;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -36,6 +45,8 @@ public final class ClockRegistry {
     private final Clock service;
     private final Map<String, Setting> settings = new ConcurrentHashMap<>();
     private final List<Consumer<Predicate<String>>> listeners = new CopyOnWriteArrayList<>();
+    private final LoadingCache<String, Lock> locks =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(account -> new ReentrantLock(true));
 
     /** @param service the clock for accounts whose clock was not moved or frozen */
     public ClockRegistry(Clock service) {
@@ -66,6 +77,40 @@ public final class ClockRegistry {
         Map<String, Long> own = new HashMap<>();
         settings.forEach((account, setting) -> own.put(account, setting.time(now)));
         return new Times(now, own);
+    }
+
+    /**
+     * Runs a change of an account's clock, together with the work that must follow it. It first waits for earlier
+     * changes of that clock, and for {@link #withStableClocks}.
+     *
+     * @throws dev.polyqueue.engine.StoreUnavailableException if the wait exceeds {@link Futures#MAX_WAIT}
+     */
+    public <T> T exclusively(String account, Supplier<T> change) {
+        return Locks.holding(locks.get(account), Futures.MAX_WAIT, change);
+    }
+
+    /**
+     * Runs background work that deletes by the accounts' times, and keeps the moved and frozen clocks from
+     * {@linkplain #exclusively changing} meanwhile. It never waits. Clocks that show real time need no lock, because no
+     * change can make them earlier than the time that was read.
+     *
+     * @param work takes the times, and a test that is false for the accounts it must skip because their clocks are
+     *     being changed
+     */
+    public <T> T withStableClocks(BiFunction<Times, Predicate<String>, T> work) {
+        Map<String, Lock> held = new HashMap<>();
+        try {
+            for (String account : Set.copyOf(settings.keySet())) {
+                Lock lock = locks.get(account);
+                if (lock.tryLock()) {
+                    held.put(account, lock);
+                }
+            }
+            Times times = times();
+            return work.apply(times, account -> held.containsKey(account) || !times.own.containsKey(account));
+        } finally {
+            held.values().forEach(Lock::unlock);
+        }
     }
 
     /** An opaque value that changes whenever a test moves, freezes or releases the account's clock. */

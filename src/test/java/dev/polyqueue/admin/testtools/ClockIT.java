@@ -37,7 +37,6 @@ class ClockIT {
     @ValueSource(strings = {"orders", "orders.fifo"})
     void messagesExpireAtTheEndOfTheirRetentionPeriod(String name) {
         String queue = create(name, Map.of(QueueAttributeName.MESSAGE_RETENTION_PERIOD, "1209600"));
-        account.post("clock/freeze", "");
         send(queue, "received");
         account.receive(queue);
         send(queue, "waiting");
@@ -45,9 +44,7 @@ class ClockIT {
         assertThat(advance("13d")).isEqualTo(List.of(1, 0));
         assertThat(advance("1d")).isEqualTo(List.of(0, 2));
 
-        // The background expiry may be removing "waiting". On a frozen clock, it never finds "received"
-        assertThat(account.get("events?type=expired&atLeast=2&wait=20s").status())
-                .isEqualTo(200);
+        assertThat(account.get("events?type=expired&atLeast=2").status()).isEqualTo(200);
         assertThat(account.receive(queue)).isEmpty();
     }
 

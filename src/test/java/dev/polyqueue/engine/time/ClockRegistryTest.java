@@ -4,10 +4,15 @@ import static dev.polyqueue.engine.time.Nodes.HOUR;
 import static dev.polyqueue.engine.time.Nodes.MINUTE;
 import static dev.polyqueue.engine.time.Nodes.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.polyqueue.engine.time.Nodes.Node;
+import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Patience;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The clocks of the accounts follow the service's clock, each in its own way. */
@@ -66,6 +71,53 @@ class ClockRegistryTest {
         assertThat(clocks.now(MOVED)).isBetween(movedBefore + 9 * SECOND, movedBefore + 10 * SECOND);
         clocks.release(FROZEN);
         assertThat(clocks.now(FROZEN)).isEqualTo(frozenBefore);
+    }
+
+    @Test
+    void backgroundWorkLocksOnlyMovedAndFrozenClocks() {
+        clocks.advance(MOVED, Duration.ofHours(1));
+        clocks.freeze(FROZEN);
+
+        clocks.withStableClocks((times, stable) -> {
+            assertThat(List.of(MOVED, FROZEN, PLAIN)).allMatch(stable);
+            assertThat(stableOnAnotherThread()).containsExactly(PLAIN);
+            assertThat(Background.call(() -> clocks.exclusively(PLAIN, () -> true)))
+                    .succeedsWithin(Patience.TIMEOUT);
+            return true;
+        });
+
+        assertThat(stableOnAnotherThread()).containsExactly(MOVED, FROZEN, PLAIN);
+    }
+
+    @Test
+    void backgroundWorkSkipsOnlyTheClockThatIsBeingChanged() {
+        clocks.freeze(FROZEN);
+
+        List<String> stable = clocks.exclusively(MOVED, () -> {
+            clocks.advance(MOVED, Duration.ofHours(1));
+            return stableOnAnotherThread();
+        });
+
+        assertThat(stable).containsExactly(FROZEN, PLAIN);
+    }
+
+    @Test
+    void backgroundWorkThatFailsReleasesTheClocks() {
+        clocks.freeze(FROZEN);
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> clocks.withStableClocks((times, stable) -> {
+                    throw new IllegalStateException();
+                }));
+
+        assertThat(stableOnAnotherThread()).contains(FROZEN);
+    }
+
+    private List<String> stableOnAnotherThread() {
+        return Background.result(
+                "the other thread",
+                Background.call(() -> clocks.withStableClocks((times, stable) ->
+                        Stream.of(MOVED, FROZEN, PLAIN).filter(stable).toList())));
     }
 
     @Test

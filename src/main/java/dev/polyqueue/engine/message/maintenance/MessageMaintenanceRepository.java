@@ -3,14 +3,11 @@ package dev.polyqueue.engine.message.maintenance;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
-import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import static java.util.stream.Collectors.toMap;
 
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.store.MessageSql;
-import dev.polyqueue.engine.queue.DeadLetterPolicy;
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.List;
 import java.util.Map;
@@ -32,21 +29,12 @@ class MessageMaintenanceRepository {
     static final int ROWS = 1_000;
     private static final int MESSAGE_GROUPS = 100;
 
-    /**
-     * Lists the consumer groups of all queues of a kind. {@code dead_letter_after} is the maximum receive count of a
-     * queue whose messages move to another queue on timeout, if that queue exists. A dead-letter group does not count,
-     * because its messages expire at the same time.
-     */
+    /** Lists the consumer groups of all queues of a kind. */
     private static final String CONSUMER_GROUPS = MessageSql.expand("""
             SELECT queue.id AS queue_id, consumer_group.consumer_group_id, queue.account, queue.retention_ms,
-                   queue.provider = 'ALIBABA' AS mns,
-                   coalesce((SELECT queue.max_receive_count FROM queue AS target
-                             WHERE queue.provider = ANY (:movingToOtherQueues::text[])
-                               AND (target.provider, target.account, target.region, target.name)
-                                 = (queue.provider, queue.account, queue.region, queue.dead_letter_queue)),
-                            ${never}) AS dead_letter_after
+                   queue.provider = 'ALIBABA' AS mns, ${deadLetterAfter} AS dead_letter_after
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.kind = :kind
-            """, Map.of("never", Integer.MAX_VALUE));
+            """);
 
     /**
      * Deletes some expired messages from the buckets of standard queues. No index has the time of sending, so it finds
@@ -67,8 +55,7 @@ class MessageMaintenanceRepository {
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
                   WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id AND bucket = used.bucket
-                    AND visible_at <= kept.now - kept.retention
-                    AND NOT (receive_count >= kept.dead_letter_after AND visible_at < sent_at + kept.retention)
+                    AND visible_at <= kept.now - kept.retention AND NOT ${isDeadLetter(kept)}
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 LIMIT :limit))
               RETURNING queue_id, id)
@@ -113,19 +100,19 @@ class MessageMaintenanceRepository {
      * Deletes those of a locked message group's first messages that have expired. Like {@link #EXPIRED}, it leaves dead
      * letters.
      */
-    private static final String EXPIRED_FIFO = """
+    private static final String EXPIRED_FIFO = MessageSql.expand("""
             WITH gone AS (
               DELETE FROM fifo_delivery
+              USING (VALUES (:retention::int8, :deadLetterAfter::int4)) AS kept(retention, dead_letter_after)
               WHERE queue_id = :queueId AND ctid = ANY (ARRAY(
                   SELECT ctid FROM fifo_delivery
                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
                     AND sequence >= :firstSequence
                   ORDER BY sequence LIMIT :limit))
-                AND sent_at <= :expiredUntil
-                AND NOT (receive_count >= :deadLetterAfter AND visible_at < sent_at + :retention)
+                AND sent_at <= :expiredUntil AND NOT ${isDeadLetter(kept)}
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
-            """;
+            """);
 
     /** Deletes the rows of message groups that became empty between two times. */
     private static final String EMPTY_GROUPS = MessageSql.expand("""
@@ -264,9 +251,6 @@ class MessageMaintenanceRepository {
     List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {
         return jdbc.sql(CONSUMER_GROUPS)
                 .param("kind", fifo ? "FIFO" : "STANDARD")
-                .param(
-                        "movingToOtherQueues",
-                        texts(DeadLetterPolicy.ON_TIMEOUT_AS_NEW_MESSAGE.providers(), Provider::name))
                 .query((row, n) -> new MaintainedConsumerGroup(
                         row.getLong("queue_id"),
                         row.getInt("consumer_group_id"),

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -79,12 +80,12 @@ public class MessageMaintenanceService {
         fifoStateRemovedUntil = 0;
     }
 
-    /** Removes messages whose retention period is over. */
+    /** Removes messages whose retention period is over, except in accounts whose clock a test is changing. */
     public int removeExpired() {
         // The time is read before the settings, so a retention period that was raised by then is respected.
-        Times times = clocks.times();
-        return sum(remove(consumerGroups(false), shard -> report(repository.deleteExpired(shard, times))))
-                + sum(remove(consumerGroups(true), shard -> report(deleteExpiredFifo(shard, times))));
+        return clocks.withStableClocks((times, accounts) -> sum(remove(
+                        consumerGroups(false, accounts), shard -> report(repository.deleteExpired(shard, times))))
+                + sum(remove(consumerGroups(true, accounts), shard -> report(deleteExpiredFifo(shard, times)))));
     }
 
     private List<Expired> deleteExpiredFifo(Shard<MaintainedConsumerGroup> shard, Times times) {
@@ -203,6 +204,12 @@ public class MessageMaintenanceService {
 
     private List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {
         return transactions.call(() -> repository.consumerGroups(fifo));
+    }
+
+    private List<MaintainedConsumerGroup> consumerGroups(boolean fifo, Predicate<String> accounts) {
+        return consumerGroups(fifo).stream()
+                .filter(group -> accounts.test(group.account()))
+                .toList();
     }
 
     private Results<Integer> remove(

@@ -1,9 +1,11 @@
 package dev.polyqueue.engine.message.store;
 
 import static java.util.Map.entry;
+import static java.util.stream.Collectors.joining;
 
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.sql.SqlFragments;
 import java.util.Map;
 
@@ -92,6 +94,29 @@ public final class MessageSql {
              FROM (VALUES (${minBucket}, ${defaultBucket} - 1), (${defaultBucket} + 1, ${maxBucket})) AS span(low, high)
              ${walkBuckets(%s)})""";
 
+    /**
+     * <code>${ifDeadLetterQueue(value)}</code>: a value if the messages of {@code queue} move to another queue on
+     * timeout and that queue, {@code target}, exists. Otherwise null. An OCI dead-letter group does not count, because
+     * its messages expire at the same time as in their source.
+     */
+    private static final String IF_DEAD_LETTER_QUEUE = """
+            (SELECT %s FROM queue AS target
+             WHERE queue.provider IN (${movingToOtherQueues})
+               AND (target.provider, target.account, target.region, target.name)
+                 = (queue.provider, queue.account, queue.region, queue.dead_letter_queue))""";
+
+    /** <code>${deadLetterAfter}</code>: the receive count at which such a message moves; else one that none reaches. */
+    private static final String DEAD_LETTER_AFTER =
+            "coalesce(${ifDeadLetterQueue(queue.max_receive_count)}, " + Integer.MAX_VALUE + ")";
+
+    /**
+     * <code>${isDeadLetter(kept)}</code>: the message's last visibility timeout ends within its retention period, so it
+     * must not expire in its source, however late it moves. {@code kept} has the columns {@code retention} and
+     * {@code dead_letter_after}, from {@link #DEAD_LETTER_AFTER}.
+     */
+    private static final String IS_DEAD_LETTER =
+            "(receive_count >= %s.dead_letter_after AND visible_at < sent_at + %s.retention)";
+
     private static final SqlFragments FRAGMENTS = CitusSql.FRAGMENTS.with(Map.ofEntries(
             entry("defaultBucket", Buckets.DEFAULT),
             entry("receivedBucket", Buckets.RECEIVED),
@@ -109,7 +134,15 @@ public final class MessageSql {
             entry("bytesOf", BYTES_OF),
             entry("deliveryIsAt", DELIVERY_IS_AT),
             entry("lockedAtPositions", LOCKED_AT_POSITIONS),
-            entry("fifoMessageIsAt", FIFO_MESSAGE_IS_AT)));
+            entry("fifoMessageIsAt", FIFO_MESSAGE_IS_AT),
+            entry(
+                    "movingToOtherQueues",
+                    DeadLetterPolicy.ON_TIMEOUT_AS_NEW_MESSAGE.providers().stream()
+                            .map(provider -> "'" + provider.name() + "'")
+                            .collect(joining(", "))),
+            entry("ifDeadLetterQueue", IF_DEAD_LETTER_QUEUE),
+            entry("deadLetterAfter", DEAD_LETTER_AFTER),
+            entry("isDeadLetter", IS_DEAD_LETTER)));
 
     private MessageSql() {}
 

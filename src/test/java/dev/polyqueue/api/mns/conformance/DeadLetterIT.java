@@ -158,19 +158,17 @@ class DeadLetterIT {
         }
     }
 
-    /** The FIFO message moves before its source's retention ends, or the background expiry could lock its group. */
     @ParameterizedTest
-    @CsvSource({"normal, 0", "fifo, 30"})
+    @ValueSource(strings = {"normal", "fifo"})
     @Contract(value = "3.11", evidence = Evidence.ASSUMED)
-    void theTargetsRetentionPeriodCountsFromTheFirstSend(String type, int firstStep) throws Exception {
+    void theTargetsRetentionPeriodCountsFromTheFirstSend(String type) throws Exception {
         try (var account = new DeclaredQueues(
                 source(type, 1).replace("name: source", "name: source, MessageRetentionPeriod: 60"),
                 "{name: dead, QueueType: " + type + ", MessageRetentionPeriod: 600}")) {
             account.send("source", "g", "x");
             account.receiveOne("source");
 
-            account.advance(firstStep + "s");
-            account.advance((599 - firstStep) + "s");
+            account.advance("599s");
             assertThat(bodies(account.peek("dead"))).containsExactly("x");
             pass(account, 1);
 
