@@ -17,7 +17,7 @@ class ApiMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            VisibilityTimeout: 30                                | 1:17: an SQS queue requires the key name
+            VisibilityTimeout: 30                                | 1:17: an SQS queue requires the key "name"
             name: a\\nVisibilityTimeout: 43201                   | 3:20: VisibilityTimeout must be a whole number of seconds from 0 to 43200, not "43201"
             name: a\\nVisibilityTimeout: soon                    | 3:20: VisibilityTimeout must be a whole number of seconds from 0 to 43200, not "soon"
             name: a\\nVisibilityTimeout: [1]                     | 3:20: VisibilityTimeout must be a single value, not a list
@@ -105,8 +105,8 @@ class ApiMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            compartmentId: c                                     | 1:17: an OCI queue requires the key displayName
-            displayName: a                                       | 1:17: an OCI queue requires the key compartmentId
+            compartmentId: c                                     | 1:17: an OCI queue requires the key "displayName"
+            displayName: a                                       | 1:17: an OCI queue requires the key "compartmentId"
             displayName: a,\\ncompartmentId: ""                  | 3:16: compartmentId must have 1 to 255 characters, not 0
             displayName: a,\\nvisibilityInSeconds: 0             | 3:22: visibilityInSeconds must be from 1 to 43200, not 0
             displayName: a,\\nvisibilityInSeconds: "30"          | 3:22: visibilityInSeconds must be an integer
@@ -127,7 +127,7 @@ class ApiMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            filter: ":a"                                         | 1:1: an OCI consumer group requires the key displayName
+            filter: ":a"                                         | 1:1: an OCI consumer group requires the key "displayName"
             displayName: g,\\nfilter: ":amount >="               | 3:9: Invalid filter at column 11: expected
             displayName: g,\\nfilter: "x = 1"                    | 3:9: Invalid filter at column 1: expected
             displayName: g,\\ndeadLetterQueueDeliveryCount: 21   | 3:31: deadLetterQueueDeliveryCount must be from 0 to 20, not 21
@@ -150,7 +150,7 @@ class ApiMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            queues: [{DelaySeconds: 1}]                          | 2:10: an MNS queue requires the key name
+            queues: [{DelaySeconds: 1}]                          | 2:10: an MNS queue requires the key "name"
             queues: [{name: a_b}]                                | 2:17: The queue name you provided is invalid. QueueName should start with alpha and contain only alpha, digit or -
             queues: [{name: a, DelaySeconds: 604801}]            | 2:34: The value of DelaySeconds should between 0 and 604800 seconds
             queues: [{name: a, LoggingEnabled: maybe}]           | 2:36: LoggingEnabled must be True or False
@@ -162,7 +162,7 @@ class ApiMistakesTest {
             queues: [{name: a}, {name: a}]                       | 2:21: the queue a in this account and region is already declared at q.yaml:2:10
             topics: [{name: t}, {name: t}]                       | 2:21: the topic t in this account and region is already declared at q.yaml:2:10
             topics: [{name: t, MaximumMessageSize: 1}]           | 2:40: The value of MaximumMessageSize should between 1024 and 65536 bytes
-            topics: [{name: t, subscriptions: [{name: s}]}]      | 2:36: an MNS subscription requires the key Endpoint
+            topics: [{name: t, subscriptions: [{name: s}]}]      | 2:36: an MNS subscription requires the key "Endpoint"
             topics: [{name: t, subscriptions: [{name: s, Endpoint: somewhere}]}] | 2:56: An endpoint must look like http://host/path
             topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://h", NotifyStrategy: NEVER}]}] | 2:84: NotifyStrategy must be BACKOFF_RETRY or EXPONENTIAL_DECAY_RETRY
             topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://h", NotifyContentFormat: YAML}]}] | 2:89: NotifyContentFormat must be XML, JSON or SIMPLIFIED

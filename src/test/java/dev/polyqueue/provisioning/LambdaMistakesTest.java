@@ -18,7 +18,7 @@ class LambdaMistakesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ^{name: f}                                          | add an endpoint key, or set POLYQUEUE_LAMBDA_ENDPOINT
-            ^{endpoint: "http://h"}                             | requires the key name
+            ^{endpoint: "http://h"}                             | requires the key "name"
             {name: ^a.b, endpoint: "http://h"}                  | at most 64 letters
             {name: f, endpoint: ^"localhost:9000"}              | must be an HTTP or HTTPS URL
             {name: f, endpoint: ^"http://u:secret@h/?a"}        | not "http://u:****@h/?a"
@@ -34,7 +34,7 @@ class LambdaMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ^{BatchSize: 1}                                             | requires the key queue
+            ^{BatchSize: 1}                                             | requires the key "queue"
             {queue: ^"arn:aws:sqs:us-east-1:000000000000:q"}            | queue must be a queue name
             {queue: q}, ^{queue: q}                                     | is already declared at
             {queue: q, ^StartingPosition: LATEST}                       | unknown key "StartingPosition"
@@ -47,7 +47,7 @@ class LambdaMistakesTest {
             {queue: q, FunctionResponseTypes: ^ReportBatchItemFailures} | must be a list
             {queue: q, FunctionResponseTypes: ^[Report]}                | may only contain ReportBatchItemFailures
             {queue: q, FilterCriteria: {^Pattern: {}}}                  | unknown key "Pattern"
-            {queue: q, FilterCriteria: {Filters: [^{}]}}                | a filter requires the key Pattern
+            {queue: q, FilterCriteria: {Filters: [^{}]}}                | a filter requires the key "Pattern"
             {queue: q, FilterCriteria: ^{Filters: [{Pattern: {body: a}}]}} | Invalid filter pattern definition
             {queue: q, FilterCriteria: ^{Filters: [{Pattern: "{"}]}}    | Invalid filter pattern definition
             {queue: q, ScalingConfig: ^{MaximumConcurrency: 1}}         | MaximumConcurrency must be from 2 to 1000

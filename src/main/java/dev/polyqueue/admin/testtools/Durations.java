@@ -20,7 +20,7 @@ public final class Durations {
 
     public static Duration parse(String name, String text) {
         if (text.length() > MAX_LENGTH) { // parsing a number takes quadratic time
-            throw new InvalidRequestException(name + " must not be longer than " + MAX_LENGTH + " characters");
+            throw new InvalidRequestException("\"" + name + "\" must not be longer than " + MAX_LENGTH + " characters");
         }
         try {
             return text.matches("[0-9]*\\.[0-9]+s?")
@@ -31,7 +31,7 @@ public final class Durations {
                     : DurationStyle.detect(text).parse(text, ChronoUnit.SECONDS);
         } catch (IllegalArgumentException | ArithmeticException invalid) {
             throw new InvalidRequestException(
-                    name + " must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
+                    "\"" + name + "\" must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
         }
     }
 
@@ -44,7 +44,8 @@ public final class Durations {
     public static Duration wait(String name, String text) {
         Duration wait = parse(name, text);
         if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
-            throw new InvalidRequestException(name + " must be from 0s to " + MAX_WAIT.toMinutes() + "m, not " + text);
+            throw new InvalidRequestException(
+                    "\"" + name + "\" must be from 0s to " + MAX_WAIT.toMinutes() + "m, not " + text);
         }
         return wait;
     }

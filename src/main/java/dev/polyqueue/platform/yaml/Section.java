@@ -118,7 +118,7 @@ public final class Section {
     /** Like {@link #text}, but reports a missing key. */
     public @Nullable String requiredText(String key) {
         if (value(key) == null && (section instanceof Entries || Value.isNothing(section))) {
-            problems.add(location(), what + " requires the key " + key);
+            problems.add(location(), what + " requires the key \"" + key + "\"");
         }
         return text(key);
     }

@@ -173,6 +173,14 @@ class ClockIT {
         assertThat(account.get("clock").at("/offset").stringValue()).isEqualTo("PT0S");
     }
 
+    @Test
+    void theErrorForAnAdvanceThatIsTooLongQuotesTheParametersName() {
+        assertThat(account.post("clock/advance", "{\"by\":\"4000d\"}")
+                        .at("/detail")
+                        .stringValue())
+                .startsWith("\"by\" must be from 0s to 3650d, not 4000d.");
+    }
+
     private String create(String name, Map<QueueAttributeName, String> attributes) {
         Map<QueueAttributeName, String> all = new HashMap<>(attributes);
         if (name.endsWith(".fifo")) {

@@ -99,7 +99,7 @@ class KeysFileIT {
             value = {
                 "sqs: [{id: A, secert: hush}]|:1:15: unknown key \"secert\"; did you mean \"secret\"?",
                 "sqs: [{id: A}]|:1:7: a key requires either secret or secretFile",
-                "sqs: [{secret: hush}]|:1:7: a key requires the key id",
+                "sqs: [{secret: hush}]|:1:7: a key requires the key \"id\"",
                 "sqs: [{id: A, secret: hush, account: 12}]|:1:38: account must be 12 digits",
                 "sqs: [{id: A, secret: hush, actions: [Sned*]}]|:1:38: no SQS action matches \"Sned*\". Valid actions are AddPermission,",
                 "sqs: [{id: A, secret: hush, queues: x}]|:1:37: queues must be a list, not a single value",
@@ -116,7 +116,7 @@ class KeysFileIT {
                 "users: [{name: a, password: hush, role: viewer}]|:1:19: unknown key \"password\"; did you mean \"passwordHash\"?",
                 "users: [{name: a, role: hush}]|:1:25: role must be viewer or operator",
                 "users: [{name: a b}]|:1:16: name must be at most 128 letters",
-                "users: [{name: a}]|:1:9: a user requires the key role",
+                "users: [{name: a}]|:1:9: a user requires the key \"role\"",
             })
     void mistakesAreReportedWithTheirPositionAndWithoutSecrets(String text, String message) {
         assertThatThrownBy(() -> start(text))

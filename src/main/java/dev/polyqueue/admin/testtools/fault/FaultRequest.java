@@ -207,7 +207,8 @@ public record FaultRequest(
     private static Duration duration(String name, String text, Duration max) {
         Duration duration = Durations.parse(name, text);
         if (duration.isNegative() || duration.toMillis() == 0 || duration.compareTo(max) > 0) {
-            throw new InvalidRequestException(name + " must be from 1ms to " + max.toMinutes() + "m, not " + text);
+            throw new InvalidRequestException(
+                    "\"" + name + "\" must be from 1ms to " + max.toMinutes() + "m, not " + text);
         }
         return duration;
     }

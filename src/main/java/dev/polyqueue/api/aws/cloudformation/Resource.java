@@ -53,7 +53,7 @@ record Resource(Template template, String id, String type, Location location, Va
     Value required(String property) {
         Value value = property(property);
         if (value == null) {
-            throw invalid(location, id + " requires the property " + property);
+            throw invalid(location, id + " requires the property \"" + property + "\"");
         }
         return value;
     }

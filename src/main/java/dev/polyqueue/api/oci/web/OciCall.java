@@ -128,12 +128,12 @@ final class OciCall extends ApiCall implements OciCaller {
                 : id;
     }
 
-    /** Keys have no accounts, so the tenancy selects one only on a server without keys. */
     @Override
     public CallEntries entries() {
         return notes().entries();
     }
 
+    /** Keys have no accounts, so the tenancy selects one only on a server without keys. */
     @Override
     public String account() {
         return principal() == null ? Tenancies.accountOf(tenancy()) : Tenancies.DEFAULT_ACCOUNT;

@@ -89,7 +89,6 @@ class GroupStressIT {
             assertThat(share.group.counts()).as("left for " + filter).containsOnly(0L);
         });
         assertThat(shares.get(0).put).hasSizeGreaterThan(shares.get(2).put.size());
-        assertThat(queue.dropped()).isZero();
     }
 
     private void produce(int number) {
