@@ -34,7 +34,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * No transaction's work grows with a backlog. A trigger counts the rows that each transaction deletes or changes, so
- * this needs a whole server.
+ * this needs a whole server. On Citus, it counts for each shard, because a step covers all of a worker's shards.
  */
 @UsesExclusiveServer
 class LargeBacklogIT {
@@ -56,7 +56,7 @@ class LargeBacklogIT {
         database.createTriggers("""
                 CREATE FUNCTION count_rows() RETURNS trigger LANGUAGE plpgsql AS $$
                 DECLARE
-                  counter text := 'counted.' || regexp_replace(TG_TABLE_NAME, '_[0-9]+$', '');
+                  counter text := 'counted.' || TG_TABLE_NAME;
                   total int := coalesce(nullif(current_setting(counter, true), ''), '0')::int + 1;
                 BEGIN
                   PERFORM set_config(counter, total::text, true);
