@@ -387,6 +387,8 @@ paths:
           description: The test tools are off
         '403':
           description: The caller is not allowed, or the request came from a web page that is not allowed
+        '429':
+          description: The response is too large for the memory that is free now
     delete:
       operationId: deleteSmsMessages
       tags: [LocalStack]

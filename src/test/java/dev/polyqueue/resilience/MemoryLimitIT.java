@@ -207,20 +207,87 @@ class MemoryLimitIT {
     /** Enough for every thread, but below the connection limit, which would close other tests' idle connections. */
     @Test
     void simultaneousRequestsForAScriptAreAtWorstThrottled() {
+        assertThat(besideLongPolls(450, () -> statusesOfSimultaneous(150, rawGet(SCRIPT))))
+                .contains(200)
+                .isSubsetOf(200, 429);
+    }
+
+    /** Each response is 5 MB in XML. A flood of plain letters would have to approach the connection limit. */
+    @Test
+    void simultaneousLargePeeksAreAtWorstThrottled() {
+        String peek = peekAtSixteen("flooded", "&amp;".repeat(65_000));
+
+        assertThat(besideLongPolls(200, () -> statusesOfSimultaneous(200, peek)))
+                .contains(200)
+                .isSubsetOf(200, 400); // MNS throttles with status 400
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 1000", "8, 65000"})
+    void manySmallPeeksOrAFewLargeOnesAreNotThrottled(int clients, int letters) {
+        String peek = peekAtSixteen("letters-" + letters, "x".repeat(letters));
+
+        assertThat(statusesOfSimultaneous(clients, peek)).containsOnly(200);
+    }
+
+    @Test
+    void peeksWhoseClientsHaveLeftHoldNoMemory() {
+        String peek = peekAtSixteen("abandoned", "x".repeat(65_000));
+        for (int i = 0; i < CLIENTS; i++) {
+            try (RawConnection client = begin(peek)) {
+                client.resetOnClose();
+            }
+        }
+
+        await().until(() -> statusesOfSimultaneous(1, peek).contains(200));
+    }
+
+    /** Each quote is estimated at six bytes, so the list asks for more than half of the budget. */
+    @Test
+    void anIdleServerAnswersAReadOfAnySize() {
+        var attribute = software.amazon.awssdk.services.sns.model.MessageAttributeValue.builder()
+                .dataType("String")
+                .stringValue(QUOTES.substring(0, 250_000))
+                .build();
+        for (int i = 0; i < 16; i++) {
+            sns.publish(publish ->
+                    publish.phoneNumber("+15550100").message("text").messageAttributes(Map.of("a", attribute)));
+        }
+
+        assertThat(get("/_aws/sns/sms-messages").body().length()).isGreaterThan(7 * MIB);
+    }
+
+    /** Fills an MNS queue, and returns a request that peeks at all of its messages. */
+    private static String peekAtSixteen(String queue, String body) {
+        String path = "/queues/" + queue;
+        Http.send(mns(path).PUT(BodyPublishers.noBody()));
+        for (int i = 0; i < 16; i++) {
+            assertThat(post(mns(path + "/messages"), "<Message><MessageBody>" + body + "</MessageBody></Message>"))
+                    .contains("MessageId");
+        }
+        return "GET " + path + "/messages?peekonly=true&numOfMessages=16 HTTP/1.1\r\n"
+                + "Host: localhost\r\nx-mns-version: 2015-06-06\r\n\r\n";
+    }
+
+    private List<Integer> statusesOfSimultaneous(int count, String request) {
+        List<RawConnection> clients =
+                Stream.generate(() -> begin("")).limit(count).toList();
+        clients.forEach(client -> client.send(request));
+        await().until(() -> clients.stream().allMatch(RawConnection::hasResponded));
+        return clients.stream().map(RawConnection::status).toList();
+    }
+
+    /** Runs a call while long polls take up a part of the heap. */
+    private <T> T besideLongPolls(int count, Supplier<T> call) {
         String poll = "{\"QueueUrl\":\"" + Clients.createQueue(sqs, "polled") + "\",\"WaitTimeSeconds\":20}";
-        for (int i = 0; i < 450; i++) {
+        for (int i = 0; i < count; i++) {
             begin(RawConnection.request("ReceiveMessage", poll));
         }
-        await().until(() -> Clients.gauge(server.url(), "polyqueue_receivers_waiting") >= 450);
-
-        List<RawConnection> clients =
-                Stream.generate(() -> begin("")).limit(150).toList();
-        clients.forEach(client -> client.send(rawGet(SCRIPT)));
-
-        await().until(() -> clients.stream().allMatch(RawConnection::hasResponded));
-        assertThat(clients).extracting(RawConnection::status).contains(200).isSubsetOf(200, 429);
+        await().until(() -> Clients.gauge(server.url(), "polyqueue_receivers_waiting") >= count);
+        T result = call.get();
         connections.forEach(RawConnection::close);
         await().until(() -> Clients.gauge(server.url(), "polyqueue_receivers_waiting") == 0);
+        return result;
     }
 
     @Test
@@ -247,6 +314,7 @@ class MemoryLimitIT {
         for (int i = 0; i < 80; i++) { // three times the budget, but fewer than the limit for slow clients
             RawConnection client = beginUnread(largeResponse);
             await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
+            assertThat(client.status()).isEqualTo(200);
         }
 
         // Not awaited, because the transfer timeout would also free the memory.
@@ -299,16 +367,13 @@ class MemoryLimitIT {
         }
     }
 
-    /** An API call that returns 1.25 MB without reserving memory first. */
+    /** A console read that returns 1.25 MB without reserving memory first. It shows each policy twice, escaped. */
     private static String largeResponsePath() {
-        String topic = createTopic("large-policy", Map.of());
-        String subscription = sns.subscribe(subscribe -> subscribe
-                        .topicArn(topic)
-                        .protocol("sqs")
-                        .endpoint(topic.replace(":sns:", ":sqs:"))
-                        .attributes(Map.of("FilterPolicy", "{\"a\":[\"" + "&".repeat(250_000) + "\"]}")))
-                .subscriptionArn();
-        String path = "/?Action=GetSubscriptionAttributes&Version=2010-03-31&SubscriptionArn=" + subscription;
+        String topic = createTopic("large-policies", Map.of());
+        for (String queue : List.of("large-policy-1", "large-policy-2")) {
+            subscribeQueue(topic, queue, "MessageAttributes", "{\"a\":[\"" + "\\".repeat(156_000) + "\"]}");
+        }
+        String path = "/_polyqueue/topics/large-policies";
         assertThat(get(path).body().length()).isGreaterThan(MIB);
         return path;
     }

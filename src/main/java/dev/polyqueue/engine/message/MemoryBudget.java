@@ -32,6 +32,17 @@ public final class MemoryBudget {
         this.limit = limit;
     }
 
+    /** An upper bound on a text's size in JSON or XML. */
+    public static long escapedBytes(byte[] utf8) {
+        long escaped = 0;
+        for (byte c : utf8) {
+            if (c >= 0 && c < ' ' || c == '"' || c == '&' || c == '<' || c == '>' || c == '\\') {
+                escaped++;
+            }
+        }
+        return utf8.length + escaped * (MAX_EXPANSION - 1);
+    }
+
     /**
      * Reserves memory for the body of a request. Empty if there is not enough: the request must then be throttled. A
      * body that would never fit counts as three eighths of the budget, so that one such request is served at a time.

@@ -75,9 +75,17 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
         protected @Nullable Object doInvoke(@Nullable Object... arguments) throws Exception {
             Object result = super.doInvoke(arguments);
             if (result instanceof DirectCall<?> direct) {
-                return CompletableFuture.completedFuture(direct.call());
+                return CompletableFuture.completedFuture(admit(direct.call()));
             }
-            return result instanceof Callable<?> call ? pools.apply(this).submit(TreeBudget.propagateTo(call)) : result;
+            return result instanceof Callable<?> call
+                    ? pools.apply(this).submit(TreeBudget.propagateTo(() -> admit(call.call())))
+                    : admit(result);
+        }
+
+        /** Returns the result, or throws to discard it. Runs on the thread that produced it, before it can wait. */
+        @Nullable
+        Object admit(@Nullable Object result) {
+            return result;
         }
     }
 
@@ -113,6 +121,15 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             return faults == null
                     ? invokeMethod(arguments)
                     : faults.run(Objects.requireNonNull(call), executor, () -> invokeMethod(arguments));
+        }
+
+        @Override
+        @Nullable
+        Object admit(@Nullable Object result) {
+            if (hasMethodAnnotation(LargeRead.class)) {
+                Objects.requireNonNull(call).request().reserveForResponse(ResultSize.of(result));
+            }
+            return result;
         }
 
         private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {

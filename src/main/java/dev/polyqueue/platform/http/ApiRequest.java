@@ -150,13 +150,27 @@ public final class ApiRequest implements Caller {
         if (bytes == 0) {
             return;
         }
-        Reservation reservation = exchange.budget()
-                .tryReserveForRequest(bytes, exchange.body().reservedBytes() + reservedBytes.get())
-                .orElseThrow(OverloadedException::new);
+        Reservation reservation =
+                exchange.budget().tryReserveForRequest(bytes, heldBytes()).orElseThrow(OverloadedException::new);
         if (reservation.bytes() > 0) {
             reservedBytes.addAndGet(reservation.bytes());
             exchange.hold(reservation);
         }
+    }
+
+    /**
+     * Reserves memory for a response over 64 KiB before it is rendered, and keeps it until the response has been sent.
+     *
+     * @throws OverloadedException if there is not enough, so that the request must be throttled
+     */
+    public void reserveForResponse(long bytes) {
+        if (!exchange.tryReserveForResponse(bytes, heldBytes())) {
+            throw new OverloadedException();
+        }
+    }
+
+    private long heldBytes() {
+        return exchange.body().reservedBytes() + reservedBytes.get();
     }
 
     /** The body in another form, such as the decompressed one. Calls the decoder only until it has succeeded once. */

@@ -319,9 +319,17 @@ public final class Exchange implements AsyncListener {
         return delivered;
     }
 
-    /** Reserves memory for a response before it is produced, as for a request body. False if there is no room. */
-    boolean tryReserveForResponse(long bytes) {
-        Reservation reservation = budget().tryReserveForRequest(bytes).orElse(null);
+    /**
+     * Reserves memory for a response before it is produced, as for a request body. A small response needs none.
+     *
+     * @param held the bytes that the request has already reserved
+     * @return false if there is no room
+     */
+    boolean tryReserveForResponse(long bytes, long held) {
+        if (bytes <= MemoryBudget.SMALL_BYTES) {
+            return true;
+        }
+        Reservation reservation = budget().tryReserveForRequest(bytes, held).orElse(null);
         if (reservation != null) {
             reservedForResponse += reservation.bytes();
             hold(reservation);

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.http;
 
-import dev.polyqueue.engine.message.MemoryBudget;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import org.springframework.beans.factory.BeanInitializationException;
@@ -28,8 +27,7 @@ public final class StaticFileBudget implements BeanPostProcessor {
      */
     public static void reserve(HttpServletRequest request, Resource file) throws IOException {
         Exchange exchange = Exchange.find(request); // a separate management port has none
-        long bytes = file.contentLength();
-        if (exchange != null && bytes > MemoryBudget.SMALL_BYTES && !exchange.tryReserveForResponse(bytes)) {
+        if (exchange != null && !exchange.tryReserveForResponse(file.contentLength(), 0)) {
             throw new ResponseStatusException(HttpStatus.TOO_MANY_REQUESTS);
         }
     }

@@ -4,6 +4,7 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -67,6 +68,7 @@ class SubscriptionManagementController {
 
     /** List subscriptions. Sorted by topic, and then by name. */
     @RequestMapping("/ListSubscriptionByTopic")
+    @LargeRead
     Page<SubscriptionData> listSubscriptionByTopic(
             MnsCaller caller, @Valid ListSubscriptionRequest request, @Valid PageRequest page) {
         return subscriptions.list(caller, request, page);

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.Range;
@@ -97,6 +98,7 @@ class MnsSubscriptionController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
+    @LargeRead
     ListSubscriptionResponse listSubscriptionByTopic(
             MnsCaller caller,
             @PathVariable("topicName") Topic topic,

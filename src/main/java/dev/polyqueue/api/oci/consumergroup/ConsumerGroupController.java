@@ -16,6 +16,7 @@ import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.CodePointLength;
@@ -65,6 +66,7 @@ class ConsumerGroupController {
 
     /** Lists consumer groups. Includes the primary consumer group, which has the same OCID as the queue. */
     @GetMapping // contract section 2.8
+    @LargeRead
     ResponseEntity<ConsumerGroupCollection> listConsumerGroups(
             @RequestParam(required = false) @Identifier @Nullable String queueId,
             @RequestParam(required = false) @Nullable LifecycleState lifecycleState,

@@ -16,6 +16,7 @@ import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.CodePointLength;
@@ -64,6 +65,7 @@ class OciQueueController {
 
     /** Lists queues. Without parameters, returns all queues, newest first, including recently deleted ones. */
     @GetMapping // contract section 2.8
+    @LargeRead
     ResponseEntity<QueueCollection> listQueues(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
             @RequestParam(required = false) @Nullable LifecycleState lifecycleState,

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.lambda.management;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -40,6 +41,7 @@ class LambdaMappingController {
 
     /** Returns a page of the mappings that the caller may see, optionally only those of a queue or function. */
     @GetMapping
+    @LargeRead
     ListEventSourceMappingsResult listEventSourceMappings(
             @RequestParam(name = "EventSourceArn", required = false) @Nullable String eventSourceArn,
             @RequestParam(name = "FunctionName", required = false) @Nullable String functionName,

@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import jakarta.validation.Valid;
 
 /**
@@ -48,6 +49,7 @@ class SnsSubscriptionController {
 
     /** Returns all attributes: contract section 3.2. */
     @AwsAction("GetSubscriptionAttributes")
+    @LargeRead
     GetSubscriptionAttributesResult getSubscriptionAttributes(
             @Valid GetSubscriptionAttributesRequest request, AwsCaller caller) {
         return queries.attributes(request, caller);
@@ -55,12 +57,14 @@ class SnsSubscriptionController {
 
     /** Lists the subscriptions that the caller's account owns in the region, oldest first: contract section 1.3. */
     @AwsAction("ListSubscriptions")
+    @LargeRead
     ListSubscriptionsResult listSubscriptions(@Valid ListSubscriptionsRequest request, AwsCaller caller) {
         return queries.list(request, caller);
     }
 
     /** Lists the subscriptions of a topic, oldest first: contract section 1.3. */
     @AwsAction("ListSubscriptionsByTopic")
+    @LargeRead
     ListSubscriptionsResult listSubscriptionsByTopic(@Valid ListSubscriptionsByTopicRequest request, AwsCaller caller) {
         return queries.listByTopic(request, caller);
     }

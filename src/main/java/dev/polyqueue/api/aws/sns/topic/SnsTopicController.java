@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.LargeRead;
 import jakarta.validation.Valid;
 
 /**
@@ -40,6 +41,7 @@ class SnsTopicController {
 
     /** Returns the attributes, including the subscription counts: contract section 2.2. */
     @AwsAction("GetTopicAttributes")
+    @LargeRead
     GetTopicAttributesResult getTopicAttributes(@Valid GetTopicAttributesRequest request, AwsCaller caller) {
         return topics.getAttributes(request, caller);
     }
@@ -58,6 +60,7 @@ class SnsTopicController {
 
     /** Returns the data protection policy as it was put: contract section 2.2. */
     @AwsAction("GetDataProtectionPolicy")
+    @LargeRead
     GetDataProtectionPolicyResult getDataProtectionPolicy(
             @Valid GetDataProtectionPolicyRequest request, AwsCaller caller) {
         return topics.getDataProtectionPolicy(request, caller);

@@ -67,23 +67,15 @@ public record ReceivedMessage(
 
     /** An approximate upper bound on a message's size in a response, in any protocol. */
     static long renderedBytes(Message message) {
-        long bytes = MESSAGE_OVERHEAD + escapedBytes(message.body());
+        long bytes = MESSAGE_OVERHEAD + MemoryBudget.escapedBytes(message.body());
         for (Attribute attribute : message.attributes().user()) {
             bytes += ATTRIBUTE_OVERHEAD
                     + attribute.name().length()
                     + attribute.type().length();
-            bytes += attribute.binary() ? attribute.value().length * 4L / 3 : escapedBytes(attribute.value());
+            bytes += attribute.binary()
+                    ? attribute.value().length * 4L / 3
+                    : MemoryBudget.escapedBytes(attribute.value());
         }
         return bytes;
-    }
-
-    private static long escapedBytes(byte[] utf8) {
-        long escaped = 0;
-        for (byte c : utf8) {
-            if (c >= 0 && c < ' ' || c == '"' || c == '&' || c == '<' || c == '>' || c == '\\') {
-                escaped++;
-            }
-        }
-        return utf8.length + escaped * (MemoryBudget.MAX_EXPANSION - 1);
     }
 }
