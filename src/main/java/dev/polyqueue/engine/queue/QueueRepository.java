@@ -81,8 +81,8 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
 
     @Query("""
             select min(q.queueKey.region) from QueueEntity q
-            where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.region <> :region
-              and q.queueKey.name = :name
+            where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.name = :name
+            group by q.queueKey.name having count(case when q.queueKey.region = :region then 1 end) = 0
             """)
     Optional<String> findOtherRegion(Provider provider, String account, String region, String name);
 }

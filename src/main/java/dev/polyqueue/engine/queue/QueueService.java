@@ -326,7 +326,10 @@ public class QueueService {
         return repository.findRegions(provider);
     }
 
-    /** Another region in which the account has a queue of this name; the first in alphabetical order. */
+    /**
+     * Another region in which the account has a queue of this name; the first in alphabetical order. Empty if the queue
+     * itself exists.
+     */
     @Transactional(readOnly = true)
     public Optional<String> otherRegionOf(QueueKey key) {
         return repository.findOtherRegion(key.provider(), key.account(), key.region(), key.name());

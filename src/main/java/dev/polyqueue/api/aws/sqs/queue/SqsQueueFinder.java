@@ -104,6 +104,7 @@ public class SqsQueueFinder {
         }
         Optional<Queue> found = key.region().equals(caller.region()) ? cache.find(key) : Optional.empty();
         Queue queue = found.orElseThrow(() -> {
+            wrongRegions.recordMissing(key, caller); // either the ARN or the client may have the wrong region
             wrongRegions.recordMissing(new QueueKey(Provider.AWS, key.account(), caller.region(), key.name()), caller);
             return SqsError.RESOURCE_MISSING.exception(parameter);
         });

@@ -66,6 +66,27 @@ class WrongRegionIT {
                         + " one region, set POLYQUEUE_AWS_REGION to that region and POLYQUEUE_AWS_ONE_REGION to true");
     }
 
+    @Test
+    void anArnInTheWrongRegionIsExplainedUnlessBothRegionsHaveTheQueue() {
+        String account = "109000000003";
+        RawSqs http = new RawSqs(SharedServer.LIMITED.get());
+        RawSqs.Caller home = http.as(account, HOME);
+        home.form("/", "Action=CreateQueue&QueueName=" + prefix + "one");
+        home.form("/", "Action=CreateQueue&QueueName=" + prefix + "both");
+        http.as(account, ELSEWHERE).form("/", "Action=CreateQueue&QueueName=" + prefix + "both");
+
+        await().untilAsserted(() -> {
+            for (String name : List.of("both", "one")) {
+                String arn = "arn:aws:sqs:%s:%s:%s".formatted(ELSEWHERE, account, prefix + name);
+                assertThat(home.form("/", "Action=ListMessageMoveTasks&SourceArn=" + arn)
+                                .xml("Code"))
+                        .isEqualTo("ResourceNotFoundException");
+            }
+
+            assertThat(explainedQueues()).containsOnly("one");
+        });
+    }
+
     private static void isMissing(Answer answer) {
         assertThat(answer.xml("Message")).isEqualTo("The specified queue does not exist for this wsdl version.");
     }
