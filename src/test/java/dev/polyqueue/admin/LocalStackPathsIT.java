@@ -74,6 +74,10 @@ class LocalStackPathsIT {
         assertThat(send("GET", "/_localstack/init/other").statusCode()).isEqualTo(404);
         assertThat(send("POST", "/_localstack/health").statusCode()).isEqualTo(405);
         assertThat(send("GET", "/_floci/ready").statusCode()).isEqualTo(404);
+        assertThat(send("POST", "/_floci/health?Action=ListQueues").statusCode())
+                .isEqualTo(405);
+        assertThat(send("POST", "/_ministack/ready?Action=ListQueues").statusCode())
+                .isEqualTo(405);
     }
 
     private HttpResponse<String> send(String method, String path) {

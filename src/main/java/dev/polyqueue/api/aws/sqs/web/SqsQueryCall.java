@@ -21,7 +21,8 @@ final class SqsQueryCall extends SqsCall {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST");
 
     /** Paths of other parts of the server. Any other path may name an SQS queue without its account. */
-    private static final Pattern OTHER_PATHS = Pattern.compile("/+(actuator|_localstack|queues|topics)(/.*)?");
+    private static final Pattern OTHER_PATHS =
+            Pattern.compile("/+(actuator|_localstack|_floci|_ministack|queues|topics)(/.*)?");
 
     private static final Protocol QUERY_JSON = new QueryJsonProtocol(false);
     private static final byte[] UNKNOWN = "<UnknownOperationException/>".getBytes(StandardCharsets.US_ASCII);
