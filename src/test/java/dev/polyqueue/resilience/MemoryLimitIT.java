@@ -110,6 +110,9 @@ class MemoryLimitIT {
                         // The clients do not retry, and may reuse an earlier test's connection just as it times out
                         "POLYQUEUE_IDLE_TIMEOUT",
                         "1h",
+                        // On a slow machine, a flood of peeks can wait for the read pool longer than the default
+                        "POLYQUEUE_DATABASE_TIMEOUT",
+                        "1m",
                         // Or else Tomcat would free the memory of clients that don't read, and hide a missing limit
                         "SERVER_TOMCAT_CONNECTION_TIMEOUT",
                         "10m"),

@@ -198,7 +198,14 @@ class DeadLetterIT {
             assertThat(lockTarget.executeQuery().next()).isTrue();
             pass(account, 600);
 
-            server.bean(MessageMaintenanceService.class).removeExpired();
+            await().untilAsserted(
+                            () -> { // a call skips the account while the scheduled expiry has its clock
+                                server.bean(MessageMaintenanceService.class).removeExpired();
+                                assertThat(account.tools()
+                                                .get("events?type=expired&atLeast=1")
+                                                .status())
+                                        .isEqualTo(200);
+                            });
             assertThat(account.receive("source")).isEmpty();
             other.rollback();
 
