@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks an {@link ApiController} method whose result can be large. As soon as the result is known, it reserves memory
- * for its response. If there is no room, it is discarded and the request is throttled, so the method must not change
- * anything.
+ * for its response. If there is no room, it is discarded and the request is throttled, so the method must not make a
+ * change on the caller's behalf.
  *
  * <p>The method returns its result directly or from a {@link java.util.concurrent.Callable}, but not in a future.
  */
