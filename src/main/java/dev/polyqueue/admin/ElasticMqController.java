@@ -7,7 +7,7 @@ import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
@@ -71,7 +71,7 @@ class ElasticMqController {
                 .body(health.getStatusCode().is2xxSuccessful() ? "OK" : "Not ready");
     }
 
-    @ReadsManyQueues
+    @ReadsManyResources
     @GetMapping({"/statistics/queues", "/statistics/queues/"})
     Callable<List<QueueStatistics>> statistics() {
         return () -> {

@@ -73,7 +73,7 @@ class DispatchConfiguration {
                                 .filter(other -> other.serves(method.getBeanType()))
                                 .map(ControllerPool::pool)
                                 .findFirst()
-                                .orElse(method.hasMethodAnnotation(ReadsManyQueues.class) ? listings : reads));
+                                .orElse(method.hasMethodAnnotation(ReadsManyResources.class) ? listings : reads));
             }
         };
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.queue;
 
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.provisioning.QueueFileWriter;
@@ -36,7 +36,7 @@ class QueueFileController {
      * @param account an account, or {@code default} for each API's default account
      */
     @GetMapping(path = "/_polyqueue/queue-file", produces = MediaType.APPLICATION_YAML_VALUE)
-    @ReadsManyQueues
+    @ReadsManyResources
     Callable<ResponseEntity<String>> exportQueueFile(@RequestParam(defaultValue = DEFAULT_ACCOUNTS) String account) {
         if (!account.matches("[0-9a-z]{1,20}")) {
             throw new InvalidRequestException("account must be an account ID or " + DEFAULT_ACCOUNTS);

@@ -4,7 +4,7 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
@@ -62,7 +62,7 @@ class QueueManagementController {
 
     /** List queues. Sorted by name. */
     @RequestMapping("/ListQueue")
-    @ReadsManyQueues
+    @ReadsManyResources
     Callable<Page<QueueData>> listQueue(MnsCaller caller, @Valid ListQueueRequest request, @Valid PageRequest page) {
         return () -> queues.list(caller, request, page);
     }

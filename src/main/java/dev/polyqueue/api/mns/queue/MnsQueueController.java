@@ -8,7 +8,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.platform.dispatch.ReadsManyQueues;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
@@ -84,7 +84,7 @@ class MnsQueueController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
-    @ReadsManyQueues
+    @ReadsManyResources
     Callable<ListQueueResponse> listQueue(
             MnsCaller caller,
             @RequestHeader(name = "x-mns-prefix", defaultValue = "") String prefix,
