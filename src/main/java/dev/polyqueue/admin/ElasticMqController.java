@@ -87,11 +87,11 @@ class ElasticMqController {
         };
     }
 
+    /** The path names no region, so this chooses the oldest queue of that name that clients can reach. */
     @GetMapping("/statistics/queues/{name}")
     Callable<QueueAttributes> attributes(@PathVariable String name) {
-        Queue queue = ofDefaultAccount()
-                .filter(each -> each.key().name().equals(name))
-                .findFirst()
+        String region = settings.oneRegion() ? settings.region() : null;
+        Queue queue = queues.findOldest(Provider.AWS, settings.account(), region, name)
                 .orElseThrow(() -> InvalidRequestException.notFound("There is no queue named " + name));
         return () -> new QueueAttributes(name, sqs.allAttributes(queue));
     }

@@ -86,7 +86,7 @@ class BusyReadsIT {
     }
 
     /** Occupies all threads, and then all places in the pool's queue. */
-    private static void fill(WorkerPool pool, CompletableFuture<Boolean> until) {
+    static void fill(WorkerPool pool, CompletableFuture<Boolean> until) {
         Semaphore running = new Semaphore(0);
         for (int i = 0; i < pool.threads(); i++) {
             var unused = pool.run(() -> {

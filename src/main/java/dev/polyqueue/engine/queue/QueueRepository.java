@@ -19,6 +19,15 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     Optional<QueueEntity> findByQueueKey(QueueKey key);
 
+    @EntityGraph(attributePaths = "consumerGroups")
+    @Query("""
+            select q from QueueEntity q
+            where q.id = (select min(n.id) from QueueEntity n
+                          where n.queueKey.provider = :provider and n.queueKey.account = :account
+                            and (:region is null or n.queueKey.region = :region) and n.queueKey.name = :name)
+            """)
+    Optional<QueueEntity> findOldest(Provider provider, String account, @Nullable String region, String name);
+
     /** Locks a queue against changes, purges and deletion until the transaction ends. */
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<QueueEntity> findForUpdateByQueueKey(QueueKey key);
@@ -54,19 +63,29 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
             """)
     List<QueueVersion> findWithReceiveLimit(List<Provider> providers);
 
+    /** Lists the IDs of one page of queues, sorted by name. */
+    @Query("""
+            select q.id from QueueEntity q
+            where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.region = :region
+              and q.queueKey.name > :after and q.queueKey.name >= :prefix and locate(:prefix, q.queueKey.name) = 1
+            order by q.queueKey.name
+            """)
+    List<Long> findPageOfIds(
+            Provider provider, String account, String region, String after, String prefix, Limit limit);
+
     /**
-     * Lists the IDs of one page of queues, sorted by name.
+     * Like {@link #findPageOfIds}, but lists the names.
      *
      * @param deadLetterQueue only queues with this dead-letter queue, or null for all
      */
     @Query("""
-            select q.id from QueueEntity q
+            select q.queueKey.name from QueueEntity q
             where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.region = :region
               and q.queueKey.name > :after and q.queueKey.name >= :prefix and locate(:prefix, q.queueKey.name) = 1
               and (:deadLetterQueue is null or q.deadLetterQueue = :deadLetterQueue)
             order by q.queueKey.name
             """)
-    List<Long> findPageOfIds(
+    List<String> findPageOfNames(
             Provider provider,
             String account,
             String region,

@@ -269,19 +269,33 @@ public class QueueService {
         }
     }
 
+    /** Loads a page of queues with their definitions, which can be large. Prefer {@link #listNames}. */
     @Transactional(readOnly = true)
     public List<Queue> list(QueueListing listing) {
-        return page(listing, null);
-    }
-
-    /** Lists only queues that use the given dead-letter queue. */
-    @Transactional(readOnly = true)
-    public List<Queue> listSources(QueueListing listing, String deadLetterQueue) {
-        return page(listing, deadLetterQueue);
-    }
-
-    private List<Queue> page(QueueListing listing, @Nullable String deadLetterQueue) {
         List<Long> ids = repository.findPageOfIds(
+                listing.provider(),
+                listing.account(),
+                listing.region(),
+                Objects.requireNonNullElse(listing.after(), ""),
+                listing.prefix(),
+                Limit.of(listing.limit()));
+        return ids.isEmpty() ? List.of() : detach(repository.findByIdInOrderByQueueKeyName(ids));
+    }
+
+    /** Reads only the names of a page of queues. */
+    @Transactional(readOnly = true)
+    public List<String> listNames(QueueListing listing) {
+        return names(listing, null);
+    }
+
+    /** Like {@link #listNames}, for the queues that use the given dead-letter queue. */
+    @Transactional(readOnly = true)
+    public List<String> listSourceNames(QueueListing listing, String deadLetterQueue) {
+        return names(listing, deadLetterQueue);
+    }
+
+    private List<String> names(QueueListing listing, @Nullable String deadLetterQueue) {
+        return repository.findPageOfNames(
                 listing.provider(),
                 listing.account(),
                 listing.region(),
@@ -289,7 +303,16 @@ public class QueueService {
                 listing.prefix(),
                 deadLetterQueue,
                 Limit.of(listing.limit()));
-        return ids.isEmpty() ? List.of() : detach(repository.findByIdInOrderByQueueKeyName(ids));
+    }
+
+    /**
+     * Reads an account's oldest queue of this name from the database.
+     *
+     * @param region null for any region
+     */
+    @Transactional(readOnly = true)
+    public Optional<Queue> findOldest(Provider provider, String account, @Nullable String region, String name) {
+        return repository.findOldest(provider, account, region, name).map(loader::detach);
     }
 
     /** All queues of an account, in any API and region. */

@@ -41,6 +41,15 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
             Provider provider, String account, String region, String after, String prefix, Limit limit);
 
     @Query("""
+            select t.name from TopicEntity t
+            where t.provider = :provider and t.account = :account and t.region = :region
+              and t.name > :after and t.name >= :prefix and locate(:prefix, t.name) = 1
+            order by t.name
+            """)
+    List<String> findPageOfNames(
+            Provider provider, String account, String region, String after, String prefix, Limit limit);
+
+    @Query("""
             select s from SubscriptionEntity s join fetch s.topic t
             where t.provider = :provider and t.region = :region and s.id > :afterId
               and cast(function('jsonb_extract_path_text', s.attributes, :attribute) as String) = :value

@@ -96,6 +96,7 @@ public class TopicService {
         return found.isPresent();
     }
 
+    /** Loads a page of topics with all their subscriptions, which can be large. Prefer {@link #listNames}. */
     @Transactional(readOnly = true)
     public List<Topic> list(TopicListing listing) {
         return toTopics(repository.findPage(
@@ -105,6 +106,18 @@ public class TopicService {
                 Objects.requireNonNullElse(listing.after(), ""),
                 listing.prefix(),
                 Limit.of(listing.limit())));
+    }
+
+    /** Reads only the names of a page of topics. */
+    @Transactional(readOnly = true)
+    public List<String> listNames(TopicListing listing) {
+        return repository.findPageOfNames(
+                listing.provider(),
+                listing.account(),
+                listing.region(),
+                Objects.requireNonNullElse(listing.after(), ""),
+                listing.prefix(),
+                Limit.of(listing.limit()));
     }
 
     /**

@@ -136,7 +136,7 @@ class DatabaseConfiguration {
         return WorkerPool.fixed("read", 5, timeouts.request());
     }
 
-    /** Like the read pool, for requests that read or count all of an account's queues. */
+    /** Like the read pool, for requests that load or count many queues, topics or other resources. */
     @Bean
     WorkerPool listingPool(DatabaseTimeouts timeouts) {
         return WorkerPool.fixed("listing", 2, timeouts.request());

@@ -54,7 +54,7 @@ public final class TestAccount {
     }
 
     /** A client for another region, which the caller must close. */
-    SqsClient sqsIn(String region) {
+    public SqsClient sqsIn(String region) {
         return client(url, number, Region.of(region));
     }
 

@@ -170,5 +170,16 @@ class TopicsIT {
                 .hasSize(1);
         assertThat(topics.list(new TopicListing(Provider.ALIBABA, account, "r", "", null, 9)))
                 .isEmpty();
+
+        assertThat(topics.listNames(new TopicListing(Provider.AWS, account, "r", "", null, 4)))
+                .containsExactly("B1", "a1", "b%2", "b1");
+        assertThat(topics.listNames(new TopicListing(Provider.AWS, account, "r", "b", "b1", 2)))
+                .containsExactly("b_3");
+        assertThat(topics.listNames(new TopicListing(Provider.AWS, account, "r", "b_", null, 9)))
+                .containsExactly("b_3");
+        assertThat(topics.listNames(new TopicListing(Provider.AWS, account, "r", "b%", null, 9)))
+                .containsExactly("b%2");
+        assertThat(topics.listNames(new TopicListing(Provider.AWS, account, "other", "", null, 9)))
+                .isEmpty();
     }
 }

@@ -4,9 +4,12 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
 import dev.polyqueue.platform.dispatch.LargeRead;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
 /**
@@ -69,8 +72,9 @@ class SubscriptionManagementController {
     /** List subscriptions. Sorted by topic, and then by name. */
     @RequestMapping("/ListSubscriptionByTopic")
     @LargeRead
-    Page<SubscriptionData> listSubscriptionByTopic(
+    @ReadsManyResources
+    Callable<Page<SubscriptionData>> listSubscriptionByTopic(
             MnsCaller caller, @Valid ListSubscriptionRequest request, @Valid PageRequest page) {
-        return subscriptions.list(caller, request, page);
+        return DirectCall.unless(request.topicName() == null, () -> subscriptions.list(caller, request, page));
     }
 }

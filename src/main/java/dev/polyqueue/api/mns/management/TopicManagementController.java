@@ -4,6 +4,7 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
@@ -59,6 +60,7 @@ class TopicManagementController {
 
     /** List topics. Sorted by name. */
     @RequestMapping("/ListTopic")
+    @ReadsManyResources
     Callable<Page<TopicData>> listTopic(MnsCaller caller, @Valid ListTopicRequest request, @Valid PageRequest page) {
         return () -> topics.list(caller, request, page);
     }

@@ -136,21 +136,30 @@ public class MnsQueueService {
 
     /** Lists the queues that the caller may use. */
     ListQueueResponse list(MnsCaller caller, Listing listing) {
+        if (listing.withMeta()) {
+            List<Queue> found = find(caller, listing, queues::list, MnsQueueService::name);
+            return new ListQueueResponse(
+                    List.copyOf(getAttributes(listing.page(found), queue -> caller.queueUrl(name(queue)))),
+                    listing.nextMarker(found, MnsQueueService::name));
+        }
+        List<String> names = find(caller, listing, queues::listNames, Function.identity());
+        return new ListQueueResponse(
+                listing.page(names).stream()
+                        .<ListedQueue>map(name -> new QueueSummary(caller.queueUrl(name), name))
+                        .toList(),
+                listing.nextMarker(names, Function.identity()));
+    }
+
+    private static <T> List<T> find(
+            MnsCaller caller, Listing listing, Function<QueueListing, List<T>> read, Function<T, String> name) {
         Account account = caller.account();
-        List<Queue> found = caller.rights()
+        return caller.rights()
                 .select(
                         listing.after(),
                         listing.lookupLimit(),
-                        (after, limit) -> queues.list(new QueueListing(
+                        (after, limit) -> read.apply(new QueueListing(
                                 Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
-                        MnsQueueService::name);
-        List<Queue> page = listing.page(found);
-        List<ListedQueue> entries = listing.withMeta()
-                ? List.copyOf(getAttributes(page, queue -> caller.queueUrl(name(queue))))
-                : page.stream()
-                        .<ListedQueue>map(queue -> new QueueSummary(caller.queueUrl(name(queue)), name(queue)))
-                        .toList();
-        return new ListQueueResponse(entries, listing.nextMarker(found, MnsQueueService::name));
+                        name);
     }
 
     private static String name(Queue queue) {

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
@@ -85,6 +86,7 @@ class MnsTopicController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
+    @ReadsManyResources
     Callable<ListTopicResponse> listTopic(
             MnsCaller caller,
             @RequestHeader(name = "x-mns-prefix", defaultValue = "") String prefix,

@@ -17,11 +17,11 @@ import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.springframework.stereotype.Service;
 import org.springframework.util.StringUtils;
 
@@ -82,25 +82,35 @@ public class MnsTopicService {
 
     /** Lists the topics that the caller may use. */
     ListTopicResponse list(MnsCaller caller, Listing listing) {
+        if (listing.withMeta()) {
+            List<Topic> found = find(caller, listing, topics::list, MnsTopicService::name);
+            List<Topic> page = listing.page(found);
+            Map<Long, Long> counts = topics.messageCounts(page);
+            return new ListTopicResponse(
+                    page.stream()
+                            .<ListedTopic>map(topic -> TopicMeta.of(
+                                    caller.topicUrl(name(topic)), topic, counts.getOrDefault(topic.id(), 0L)))
+                            .toList(),
+                    listing.nextMarker(found, MnsTopicService::name));
+        }
+        List<String> names = find(caller, listing, topics::listNames, Function.identity());
+        return new ListTopicResponse(
+                listing.page(names).stream()
+                        .<ListedTopic>map(name -> new TopicSummary(caller.topicUrl(name), name))
+                        .toList(),
+                listing.nextMarker(names, Function.identity()));
+    }
+
+    private static <T> List<T> find(
+            MnsCaller caller, Listing listing, Function<TopicListing, List<T>> read, Function<T, String> name) {
         Account account = caller.account();
-        List<Topic> found = caller.rights()
+        return caller.rights()
                 .select(
                         listing.after(),
                         listing.lookupLimit(),
-                        (after, limit) -> topics.list(new TopicListing(
+                        (after, limit) -> read.apply(new TopicListing(
                                 Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
-                        MnsTopicService::name);
-        List<Topic> page = listing.page(found);
-        Map<Long, Long> counts = listing.withMeta() ? topics.messageCounts(page) : Map.of();
-        List<ListedTopic> entries = new ArrayList<>();
-        for (Topic topic : page) {
-            String url = caller.topicUrl(name(topic));
-            entries.add(
-                    listing.withMeta()
-                            ? TopicMeta.of(url, topic, counts.getOrDefault(topic.id(), 0L))
-                            : new TopicSummary(url, name(topic)));
-        }
-        return new ListTopicResponse(entries, listing.nextMarker(found, MnsTopicService::name));
+                        name);
     }
 
     /** @param origin the server's URL, for the links in pushed messages */

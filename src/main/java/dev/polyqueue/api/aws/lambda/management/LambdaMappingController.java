@@ -4,6 +4,8 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.LargeRead;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -42,13 +44,14 @@ class LambdaMappingController {
     /** Returns a page of the mappings that the caller may see, optionally only those of a queue or function. */
     @GetMapping
     @LargeRead
-    ListEventSourceMappingsResult listEventSourceMappings(
+    @ReadsManyResources
+    Callable<ListEventSourceMappingsResult> listEventSourceMappings(
             @RequestParam(name = "EventSourceArn", required = false) @Nullable String eventSourceArn,
             @RequestParam(name = "FunctionName", required = false) @Nullable String functionName,
             @RequestParam(name = "Marker", required = false) @Nullable String marker,
             @RequestParam(name = "MaxItems", required = false) @Nullable Integer maxItems,
             AwsCaller caller) {
-        return mappings.list(eventSourceArn, functionName, marker, maxItems, caller);
+        return () -> mappings.list(eventSourceArn, functionName, marker, maxItems, caller);
     }
 
     @GetMapping("/{uuid}")

@@ -5,7 +5,9 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.LargeRead;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 
 /**
  * The actions on subscriptions: contract section 3.
@@ -58,8 +60,9 @@ class SnsSubscriptionController {
     /** Lists the subscriptions that the caller's account owns in the region, oldest first: contract section 1.3. */
     @AwsAction("ListSubscriptions")
     @LargeRead
-    ListSubscriptionsResult listSubscriptions(@Valid ListSubscriptionsRequest request, AwsCaller caller) {
-        return queries.list(request, caller);
+    @ReadsManyResources
+    Callable<ListSubscriptionsResult> listSubscriptions(@Valid ListSubscriptionsRequest request, AwsCaller caller) {
+        return () -> queries.list(request, caller);
     }
 
     /** Lists the subscriptions of a topic, oldest first: contract section 1.3. */

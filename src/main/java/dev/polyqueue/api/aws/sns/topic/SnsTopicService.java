@@ -121,18 +121,18 @@ class SnsTopicService {
     }
 
     ListTopicsResult list(ListTopicsRequest request, AwsCaller caller) {
-        Function<Topic, String> name = topic -> topic.key().name();
-        BiFunction<@Nullable String, Integer, List<Topic>> all = (after, limit) ->
-                topics.list(new TopicListing(Provider.AWS, caller.account(), caller.region(), "", after, limit));
-        Page<Topic> page = Page.read(
+        BiFunction<@Nullable String, Integer, List<String>> names = (after, limit) ->
+                topics.listNames(new TopicListing(Provider.AWS, caller.account(), caller.region(), "", after, limit));
+        Page<String> page = Page.read(
                 request.nextToken(),
                 "topics " + caller.account() + " " + caller.region(),
-                (after, limit) -> caller.rights().select(after, limit, all, name),
-                name);
+                (after, limit) -> caller.rights().select(after, limit, names, Function.identity()),
+                Function.identity());
         return new ListTopicsResult(
                 page.items().stream()
-                        .map(topic -> new ListTopicsResult.ListedTopic(
-                                TopicArn.of(topic.key()).toString()))
+                        .map(name -> new TopicKey(Provider.AWS, caller.account(), caller.region(), name))
+                        .map(key -> new ListTopicsResult.ListedTopic(
+                                TopicArn.of(key).toString()))
                         .toList(),
                 page.nextToken());
     }

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -195,8 +196,9 @@ public class SqsQueueService implements ServerState {
                 request.nextToken(),
                 prefix,
                 caller,
+                name -> new QueueKey(Provider.AWS, caller.account(), caller.region(), name),
                 (after, limit) -> QueueNames.isVisibleAscii(prefix)
-                        ? queues.list(
+                        ? queues.listNames(
                                 new QueueListing(Provider.AWS, caller.account(), caller.region(), prefix, after, limit))
                         : List.of());
         return new ListQueuesResult(page.urls(), page.nextToken());
@@ -210,7 +212,8 @@ public class SqsQueueService implements ServerState {
                 request.nextToken(),
                 key.name(),
                 caller,
-                (after, limit) -> queues.listSources(
+                key::sibling,
+                (after, limit) -> queues.listSourceNames(
                         new QueueListing(Provider.AWS, key.account(), key.region(), "", after, limit), key.name()));
         return new ListDeadLetterSourceQueuesResult(page.urls(), page.nextToken());
     }
@@ -219,27 +222,24 @@ public class SqsQueueService implements ServerState {
      * A page of the queues that the caller may use.
      *
      * @param scope identifies the listing; a token is valid only for the same scope
-     * @param list returns at most the given number of queues after a name
+     * @param keyOf returns the key of a listed name
+     * @param list returns at most the given number of names after a name
      */
     private UrlPage page(
             @Nullable Integer maxResults,
             @Nullable String token,
             String scope,
             AwsCaller caller,
-            BiFunction<@Nullable String, Integer, List<Queue>> list) {
+            Function<String, QueueKey> keyOf,
+            BiFunction<@Nullable String, Integer, List<String>> list) {
         Page page = Page.check(maxResults, token, scope);
-        List<Queue> found = caller.rights()
-                .select(
-                        page.after(),
-                        page.limit() + 1,
-                        list,
-                        queue -> queue.key().name());
-        List<QueueKey> shown =
-                found.stream().limit(page.limit()).map(Queue::key).toList();
+        List<String> found = caller.rights().select(page.after(), page.limit() + 1, list, Function.identity());
+        List<String> shown = found.stream().limit(page.limit()).toList();
         boolean continues = maxResults != null && found.size() > shown.size();
+        String endpoint = caller.endpoint();
         return new UrlPage(
-                shown.stream().map(key -> url(key, caller)).toList(),
-                continues ? Page.token(scope, shown.get(shown.size() - 1).name()) : null);
+                shown.stream().map(name -> url(keyOf.apply(name), endpoint)).toList(),
+                continues ? Page.token(scope, shown.get(shown.size() - 1)) : null);
     }
 
     GetQueueAttributesResult getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {

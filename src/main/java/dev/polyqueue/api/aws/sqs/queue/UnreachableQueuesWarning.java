@@ -75,7 +75,7 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
     }
 
     private boolean isEmpty(String region) {
-        return queues.list(new QueueListing(Provider.AWS, settings.account(), region, "", null, 1))
+        return queues.listNames(new QueueListing(Provider.AWS, settings.account(), region, "", null, 1))
                 .isEmpty();
     }
 }

@@ -83,17 +83,15 @@ class SqsMoveTaskService {
      * The queues that a task without a destination can move messages to: the current source queues, and the origins of
      * the messages already there, which may have another dead-letter queue by now.
      */
-    private Set<QueueKey> originsOf(Queue deadLetterQueue) {
-        Set<QueueKey> origins = new LinkedHashSet<>();
-        queuesThatDeadLetterTo(deadLetterQueue, Integer.MAX_VALUE).forEach(queue -> origins.add(queue.key()));
-        tasks.origins(deadLetterQueue)
-                .forEach(name -> origins.add(deadLetterQueue.key().sibling(name)));
-        return origins;
+    private List<QueueKey> originsOf(Queue deadLetterQueue) {
+        Set<String> names = new LinkedHashSet<>(queuesThatDeadLetterTo(deadLetterQueue, Integer.MAX_VALUE));
+        names.addAll(tasks.origins(deadLetterQueue));
+        return names.stream().map(deadLetterQueue.key()::sibling).toList();
     }
 
-    private List<Queue> queuesThatDeadLetterTo(Queue deadLetterQueue, int limit) {
+    private List<String> queuesThatDeadLetterTo(Queue deadLetterQueue, int limit) {
         QueueKey key = deadLetterQueue.key();
-        return queues.listSources(
+        return queues.listSourceNames(
                 new QueueListing(key.provider(), key.account(), key.region(), "", null, limit), key.name());
     }
 
