@@ -14,6 +14,9 @@ services:
       POLYQUEUE_LAMBDA_ENDPOINT:
       # The values for a template's parameters, passed through in the same way
       POLYQUEUE_AWS_TEMPLATE_PARAMETERS:
+      # The default region, and whether all clients use it. Passed through too, because an empty value stops the start
+      POLYQUEUE_AWS_REGION:
+      POLYQUEUE_AWS_ONE_REGION:
       # The image is lenient for those who come from other emulators. The jar is not
       POLYQUEUE_AWS_LENIENT: "false"
       POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}

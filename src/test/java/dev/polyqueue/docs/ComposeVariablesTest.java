@@ -1,0 +1,28 @@
+package dev.polyqueue.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The README and the server's log tell users to set these variables, so they must reach the container. */
+class ComposeVariablesTest {
+
+    /** Compose sets a variable without a value only if the shell has it. An empty value would stop the server. */
+    @ParameterizedTest
+    @ValueSource(strings = {"docker-compose.yml", "compose.embedded.yml"})
+    void theRegionSettingsArePassedThroughFromTheShell(Path file) throws IOException {
+        JsonNode compose = JsonMapper.shared().valueToTree(new Yaml().load(Files.readString(file)));
+
+        assertThat(compose.at("/services/polyqueue/environment").properties())
+                .filteredOn(variable -> variable.getValue().isNull())
+                .extracting(variable -> variable.getKey())
+                .contains("POLYQUEUE_AWS_REGION", "POLYQUEUE_AWS_ONE_REGION");
+    }
+}
