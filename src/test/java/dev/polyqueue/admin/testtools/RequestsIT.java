@@ -200,8 +200,8 @@ class RequestsIT {
         account.receive(orders);
         account.receive(orders);
 
-        String refusal = "- DeleteMessageBatch on orders: failed with AWS.SimpleQueueService.BatchEntryIdsNotDistinct"
-                + " (Id a repeated.)";
+        String refusal = "- DeleteMessageBatch on orders in us-east-1: failed with"
+                + " AWS.SimpleQueueService.BatchEntryIdsNotDistinct (Id a repeated.)";
         assertThat(failure(account.get("requests?action=DeleteMessage&queue=orders&outcome=succeeded&wait=0.1"), 408)
                         .lines())
                 .containsExactly(
@@ -216,6 +216,29 @@ class RequestsIT {
                         "- ReceiveMessage on orders: returned no messages, 2 times",
                         "See " + TestServer.shared().url() + "/console/#/tail?account=" + account.number + "&after=0");
         assertThat(account.requests("error=BatchEntryIdsNotDistinct")).hasSize(1);
+    }
+
+    @Test
+    void aFailedCheckNamesTheRegionOfEachFailedRequest() {
+        String orders = account.createQueue("orders");
+        account.createQueueIn("eu-west-1", "mails");
+        try (SqsClient ireland = account.sqsIn("eu-west-1")) {
+            assertThatThrownBy(() -> ireland.getQueueUrl(request -> request.queueName("orders")))
+                    .isInstanceOf(SqsException.class);
+            assertThatThrownBy(() -> ireland.sendMessage(
+                            request -> request.queueUrl(orders).messageBody("one")))
+                    .isInstanceOf(SqsException.class);
+        }
+        assertThatThrownBy(() -> account.sqs.getQueueUrl(request -> request.queueName("mails")))
+                .isInstanceOf(SqsException.class);
+
+        assertThat(failure(account.get("requests?action=DeleteMessage&wait=0.1"), 408))
+                .containsSubsequence(
+                        "Latest requests (problems first):",
+                        "\n- GetQueueUrl on orders in eu-west-1: failed with ",
+                        "\n- SendMessage on orders in eu-west-1: failed with ",
+                        "\n- GetQueueUrl on mails in us-east-1: failed with ",
+                        "\n- CreateQueue on orders: succeeded");
     }
 
     @Test

@@ -118,9 +118,13 @@ public record RequestView(
                         : " (consumer group " + consumerGroup + ")");
     }
 
-    /** One line for a failure message, such as {@code DeleteMessageBatch on orders: 1 of 3 entries failed with ...}. */
+    /**
+     * One line for a failure message, such as {@code SendMessage on orders in eu-west-1: failed with ...}. A failed
+     * request names its region, because the API's error does not show that the client used the wrong one.
+     */
     String describe() {
-        return subject() + ": " + result() + (fault == null ? "" : " (fault " + fault + ")")
+        String where = outcome == Outcome.FAILED && region != null ? " in " + region : "";
+        return subject() + where + ": " + result() + (fault == null ? "" : " (fault " + fault + ")")
                 + (count > 1 ? ", " + count + " times" : "");
     }
 
