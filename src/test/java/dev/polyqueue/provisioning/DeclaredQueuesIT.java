@@ -226,7 +226,7 @@ class DeclaredQueuesIT {
                 """);
         assertThatThrownBy(() -> start(file).close())
                 .hasStackTraceContaining(
-                        "q.yaml:4:39: the dead-letter queue elsewhere does not exist; declare or create it");
+                        "q.yaml:4:39: the dead-letter queue elsewhere does not exist in this account and region");
         Path made = QueueFileFixture.file(folder, "made.yaml", "sqs: {queues: [{name: elsewhere}]}");
         try (TestServer server = start(made);
                 SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1")) {

@@ -82,7 +82,8 @@ public record DlqPolicy(
             throw MnsErrors.invalidArgument("A queue cannot be its own DeadLetterTargetQueue");
         }
         if (!exists.test(queue.sibling(deadLetterTargetQueue))) {
-            throw MnsErrors.invalidArgument("The DeadLetterTargetQueue " + deadLetterTargetQueue + " does not exist");
+            throw MnsErrors.invalidArgument("The DeadLetterTargetQueue " + deadLetterTargetQueue
+                    + " does not exist in this account and region");
         }
     }
 

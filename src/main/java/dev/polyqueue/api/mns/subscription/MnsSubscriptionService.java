@@ -113,7 +113,8 @@ public class MnsSubscriptionService {
             throw MnsErrors.invalidArgument("The dead-letter queue must not be the subscribed queue: " + queue);
         }
         if (!exists) {
-            throw MnsErrors.invalidArgument("The dead-letter queue does not exist: " + queue);
+            throw MnsErrors.invalidArgument(
+                    "The dead-letter queue " + queue + " does not exist in this account and region");
         }
     }
 

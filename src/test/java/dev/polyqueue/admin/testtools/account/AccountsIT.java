@@ -253,6 +253,32 @@ class AccountsIT {
     }
 
     @Test
+    void theErrorForADeadLetterQueueInAnotherRegionMentionsTheRegion() {
+        Reply refused = TestAccount.shared().post("accounts", CreatedAccount.body("""
+                sqs:
+                  queues:
+                    - {name: orders, region: eu-west-1, deadLetterQueue: {name: orders-dead, maxReceiveCount: 3}}
+                    - {name: orders-dead}
+                mns:
+                  queues:
+                    - {name: mails, region: cn-beijing, DlqPolicy: {DeadLetterTargetQueue: failed, MaxReceiveCount: 3}}
+                    - {name: failed}
+                  topics:
+                    - name: news
+                      region: cn-beijing
+                      subscriptions:
+                        - {name: web, Endpoint: "http://localhost:8080", DlqPolicy: {DeadLetterTargetQueue: failed}}
+                """));
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.at("/detail").stringValue())
+                .contains(
+                        "the dead-letter queue orders-dead does not exist in this account and region",
+                        "The DeadLetterTargetQueue failed does not exist in this account and region",
+                        "The dead-letter queue failed does not exist in this account and region");
+    }
+
+    @Test
     void mistakesAreListedAndLeaveNoAccountBehind() {
         TestAccount caller = TestAccount.shared();
         String name = "left-" + caller.number;
@@ -270,7 +296,7 @@ class AccountsIT {
         assertThat(misspelt.at("/detail").stringValue()).contains("queues:1:", "did you mean \"DelaySeconds\"");
         assertThat(foreign.at("/detail").stringValue()).contains("cannot specify account 42");
         assertThat(missing.at("/detail").stringValue())
-                .contains("the dead-letter queue b does not exist; declare or create it");
+                .contains("the dead-letter queue b does not exist in this account and region; declare or create it");
         assertThat(server.database()
                         .jdbc()
                         .queryForList("SELECT account FROM test_account WHERE strpos(queues, ?) > 0", name))

@@ -51,10 +51,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
                 if (!destination.name().isEmpty()
                         && !queues.containsKey(key)
                         && server.find(key).isEmpty()) {
-                    problems.add(
-                            destination.location(),
-                            "the " + forwarding.key() + " queue " + destination.name()
-                                    + " does not exist in this account and region; declare or create it");
+                    problems.add(destination.location(), missing(forwarding.key(), key));
                 }
             });
         }
@@ -62,6 +59,11 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
                 key,
                 server.find(key).map(queue -> Forwarding.of(queue.definition())).orElse(Map.of()));
         checkForCycles("copyTo and moveTo", DeclaredQueue::destinationLocations, next, problems);
+    }
+
+    private static String missing(String role, QueueKey queue) {
+        return "the " + role + " queue " + queue.name()
+                + " does not exist in this account and region; declare or create it";
     }
 
     private Optional<DeadLetterCandidate> declared(QueueKey key) {
@@ -75,9 +77,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
             return;
         }
         if (targets.apply(target).isEmpty()) {
-            problems.add(
-                    queue.redriveLocation(),
-                    "the dead-letter queue " + target.name() + " does not exist; declare or create it");
+            problems.add(queue.redriveLocation(), missing("dead-letter", target));
             return;
         }
         try {
