@@ -16,9 +16,12 @@ import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
 import dev.polyqueue.platform.dispatch.LargeRead;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.CodePointLength;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +70,8 @@ class ConsumerGroupController {
     /** Lists consumer groups. Includes the primary consumer group, which has the same OCID as the queue. */
     @GetMapping // contract section 2.8
     @LargeRead
-    ResponseEntity<ConsumerGroupCollection> listConsumerGroups(
+    @ReadsManyResources
+    Callable<ResponseEntity<ConsumerGroupCollection>> listConsumerGroups(
             @RequestParam(required = false) @Identifier @Nullable String queueId,
             @RequestParam(required = false) @Nullable LifecycleState lifecycleState,
             @RequestParam(required = false) @DisplayName @Nullable String displayName,
@@ -79,7 +83,9 @@ class ConsumerGroupController {
             OciCaller caller) {
         ResourceFilter filter = new ResourceFilter(id, displayName, lifecycleState);
         Listing listing = Listing.of(sortBy, sortOrder, limit, page);
-        return consumerGroups.list(queueId, filter, listing, caller).toResponse(ConsumerGroupCollection::new);
+        return DirectCall.unless(
+                queueId == null && id == null,
+                () -> consumerGroups.list(queueId, filter, listing, caller).toResponse(ConsumerGroupCollection::new));
     }
 
     /** Gets a consumer group. A deleted group is returned with the state {@code DELETED} for 24 hours. */

@@ -16,9 +16,12 @@ import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
 import dev.polyqueue.platform.dispatch.LargeRead;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.CodePointLength;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +69,8 @@ class OciQueueController {
     /** Lists queues. Without parameters, returns all queues, newest first, including recently deleted ones. */
     @GetMapping // contract section 2.8
     @LargeRead
-    ResponseEntity<QueueCollection> listQueues(
+    @ReadsManyResources
+    Callable<ResponseEntity<QueueCollection>> listQueues(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
             @RequestParam(required = false) @Nullable LifecycleState lifecycleState,
             @RequestParam(required = false) @DisplayName @Nullable String displayName,
@@ -78,7 +82,9 @@ class OciQueueController {
             OciCaller caller) {
         ResourceFilter filter = new ResourceFilter(id, displayName, lifecycleState);
         Listing listing = Listing.of(sortBy, sortOrder, limit, page);
-        return queues.list(compartmentId, filter, listing, caller).toResponse(QueueCollection::new);
+        return DirectCall.unless(
+                id == null,
+                () -> queues.list(compartmentId, filter, listing, caller).toResponse(QueueCollection::new));
     }
 
     /** Gets a queue. A deleted queue is returned with the state {@code DELETED} for 24 hours. */

@@ -6,7 +6,10 @@ import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
+import dev.polyqueue.platform.dispatch.DirectCall;
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -33,16 +36,19 @@ class WorkRequestController {
 
     /** Lists work requests. Newest first. */
     @GetMapping // contract section 2.6
-    ResponseEntity<WorkRequestSummaryCollection> listWorkRequests(
+    @ReadsManyResources
+    Callable<ResponseEntity<WorkRequestSummaryCollection>> listWorkRequests(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
             @RequestParam(required = false) @Identifier @Nullable String workRequestId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
             @RequestParam(required = false) @Nullable String page,
             OciCaller caller) {
-        return workRequests
-                .list(caller.account(), compartmentId, workRequestId, limit, page)
-                .map(WorkRequestProgress::workRequest)
-                .toResponse(WorkRequestSummaryCollection::new);
+        return DirectCall.unless(
+                workRequestId == null,
+                () -> workRequests
+                        .list(caller.account(), compartmentId, workRequestId, limit, page)
+                        .map(WorkRequestProgress::workRequest)
+                        .toResponse(WorkRequestSummaryCollection::new));
     }
 
     /** Gets a work request. The OCID of a new resource is in {@code resources}. */
