@@ -68,8 +68,9 @@ class LargeReadIT {
         }
 
         String tags = """
-                "freeformTags": {"a": "%1$s"}, "definedTags": {"a": {"b": "%1$s"}}""".formatted(LETTERS.repeat(5));
-        for (String name : new String[] {"first", "second"}) {
+                "freeformTags": {"a": "%1$s"}, "definedTags": {"a": {"b": "%1$s"}}""".formatted(LETTERS);
+        for (int i = 0; i < 9; i++) {
+            String name = "tagged" + i;
             ok(post(OCI + "/queues", """
                     {"displayName": "%s", "compartmentId": "large", "capabilities": [{"type": "CONSUMER_GROUPS"}], %s}
                     """.formatted(name, tags)));

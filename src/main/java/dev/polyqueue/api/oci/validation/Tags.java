@@ -8,7 +8,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Free-form or defined tags. Their size is bounded, because every server caches them. OCI itself allows less. */
+/**
+ * Free-form or defined tags. Their size is bounded, because every server caches them and a list loads those of every
+ * queue. OCI itself allows 5 KB for both kinds together (contract section 6.1).
+ */
 @Constraint(validatedBy = TagsValidator.class)
 @Documented
 @Target({ElementType.FIELD})

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the size of {@link Tags}. */
 public final class TagsValidator implements ConstraintValidator<Tags, Object> {
 
-    static final int MAX_BYTES = 32 * 1024;
+    static final int MAX_BYTES = 5 * 1024;
 
     @Override
     public boolean isValid(@Nullable Object tags, ConstraintValidatorContext context) {
