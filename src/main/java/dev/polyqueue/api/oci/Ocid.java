@@ -97,7 +97,7 @@ public record Ocid(String type, String region, String unique) {
         return new Ocid(QUEUE, key.region(), key.name());
     }
 
-    /** The prefix of the engine's name for this consumer group's queue. */
+    /** The start of the unique part, which a queue shares with its consumer groups. */
     public String queuePrefix() {
         return unique.substring(0, PREFIX_LENGTH);
     }

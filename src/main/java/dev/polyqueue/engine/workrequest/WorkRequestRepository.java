@@ -29,10 +29,18 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     @Query("""
             select w from WorkRequestEntity w
             where w.provider = :provider and w.account = :account and w.operation in :operations and w.acceptedAt > :after
+              and (:part = ''
+                   or locate(:part, cast(function('jsonb_extract_path_text', w.attributes, :attribute) as String)) > 0)
             order by w.acceptedAt desc, w.id desc
             """)
     List<WorkRequestEntity> findLatest(
-            Provider provider, String account, List<String> operations, Instant after, Limit limit);
+            Provider provider,
+            String account,
+            List<String> operations,
+            Instant after,
+            String attribute,
+            String part,
+            Limit limit);
 
     @Modifying
     @Query(

@@ -80,10 +80,19 @@ public class WorkRequestService {
      * Lists the requests for the given operations, newest first.
      *
      * @param after only requests accepted after this time, in epoch milliseconds
+     * @param part only requests whose {@code attribute} contains this text; empty for all
      */
-    public List<WorkRequest> latest(Provider provider, String account, List<String> operations, long after, int limit) {
+    public List<WorkRequest> latest(
+            Provider provider,
+            String account,
+            List<String> operations,
+            long after,
+            String attribute,
+            String part,
+            int limit) {
         return repository
-                .findLatest(provider, account, operations, Instant.ofEpochMilli(after), Limit.of(limit))
+                .findLatest(
+                        provider, account, operations, Instant.ofEpochMilli(after), attribute, part, Limit.of(limit))
                 .stream()
                 .map(WorkRequestEntity::toWorkRequest)
                 .toList();

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.oci.resource;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.workrequest.Deletion;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.Work;
@@ -10,9 +11,11 @@ import dev.polyqueue.engine.testtools.DeletionRecords;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -80,17 +83,23 @@ class DeletedResourceFinder implements DeletionRecords {
                 queue.version());
     }
 
-    /** The given queues, followed by the account's deleted queues that are not among them. */
-    Stream<OciQueue> addToQueues(String account, List<OciQueue> existing) {
-        return distinct(existing, deletions(account).flatMap(deletion -> {
+    /**
+     * The given queues, followed by the account's deleted queues that are not among them.
+     *
+     * @param relatedId the OCID of a queue or one of its consumer groups, to read only that queue's deletions; null to
+     *     read those of all queues
+     */
+    Stream<OciQueue> addToQueues(String account, @Nullable String relatedId, List<OciQueue> existing) {
+        return distinct(existing, deletions(account, relatedId).flatMap(deletion -> {
             OciQueue queue = lastState(deletion);
             return queue.id().equals(deletion.resourceId()) ? Stream.of(queue) : Stream.empty();
         }));
     }
 
     /** Like {@link #addToQueues}, for consumer groups. Includes those that were deleted with their queue. */
-    Stream<OciConsumerGroup> addToConsumerGroups(String account, List<OciConsumerGroup> existing) {
-        return distinct(existing, deletions(account).flatMap(deletion -> {
+    Stream<OciConsumerGroup> addToConsumerGroups(
+            String account, @Nullable String relatedId, List<OciConsumerGroup> existing) {
+        return distinct(existing, deletions(account, relatedId).flatMap(deletion -> {
             OciQueue queue = lastState(deletion);
             return queue.allConsumerGroups().stream()
                     .filter(consumerGroup -> queue.id().equals(deletion.resourceId())
@@ -98,8 +107,19 @@ class DeletedResourceFinder implements DeletionRecords {
         }));
     }
 
-    private Stream<Deletion> deletions(String account) {
-        return workRequests.deletions(account, SHOWN_FOR, MAX_DELETIONS).stream();
+    private Stream<Deletion> deletions(String account, @Nullable String relatedId) {
+        Optional<String> prefix = relatedId == null ? Optional.of("") : queuePrefix(relatedId);
+        return prefix
+                .map(found -> workRequests.deletions(account, found, SHOWN_FOR, MAX_DELETIONS))
+                .orElse(List.of())
+                .stream();
+    }
+
+    /** Empty if the ID is malformed. */
+    private static Optional<String> queuePrefix(String id) {
+        return Optional.ofNullable(Ocid.parse(Ocid.QUEUE, id))
+                .or(() -> Optional.ofNullable(Ocid.parse(Ocid.CONSUMER_GROUP, id)))
+                .map(Ocid::queuePrefix);
     }
 
     private static OciQueue lastState(Deletion deletion) {

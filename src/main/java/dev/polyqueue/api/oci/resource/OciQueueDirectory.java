@@ -150,21 +150,21 @@ public class OciQueueDirectory {
 
     public Optional<OciQueue> findQueueOrDeleted(String account, String queueId) {
         return findQueue(account, queueId)
-                .or(() -> deleted.addToQueues(account, List.of())
+                .or(() -> deleted.addToQueues(account, queueId, List.of())
                         .filter(queue -> queue.id().equals(queueId))
                         .findFirst());
     }
 
     public Optional<OciConsumerGroup> findConsumerGroupOrDeleted(String account, String consumerGroupId) {
         return findConsumerGroup(account, consumerGroupId)
-                .or(() -> deleted.addToConsumerGroups(account, List.of())
+                .or(() -> deleted.addToConsumerGroups(account, consumerGroupId, List.of())
                         .filter(consumerGroup -> consumerGroup.id().equals(consumerGroupId))
                         .findFirst());
     }
 
     /** Like {@link #queues}, including deleted ones. */
     public Stream<OciQueue> queuesAndDeleted(String account) {
-        return deleted.addToQueues(account, queues(account)).filter(this::isInRegion);
+        return deleted.addToQueues(account, null, queues(account)).filter(this::isInRegion);
     }
 
     /** The consumer groups of all queues of an account in the server's region, including deleted ones. */
@@ -172,7 +172,7 @@ public class OciQueueDirectory {
         List<OciConsumerGroup> existing = queues(account).stream()
                 .flatMap(queue -> consumerGroups(queue).stream())
                 .toList();
-        return deleted.addToConsumerGroups(account, existing).filter(each -> isInRegion(each.queue()));
+        return deleted.addToConsumerGroups(account, null, existing).filter(each -> isInRegion(each.queue()));
     }
 
     /** The consumer groups of a queue, including deleted ones; empty if {@link #findQueueOrDeleted} finds no queue. */
@@ -180,7 +180,7 @@ public class OciQueueDirectory {
         return findQueue(account, queueId)
                 .map(this::consumerGroups)
                 .or(() -> findQueueOrDeleted(account, queueId).map(queue -> List.of()))
-                .map(existing -> deleted.addToConsumerGroups(account, existing)
+                .map(existing -> deleted.addToConsumerGroups(account, queueId, existing)
                         .filter(each -> each.queue().id().equals(queueId)));
     }
 

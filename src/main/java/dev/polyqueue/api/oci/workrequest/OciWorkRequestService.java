@@ -74,9 +74,14 @@ public class OciWorkRequestService {
         store.remove(Provider.OCI, account, DELETIONS);
     }
 
-    /** The deletions accepted within the given period, finished or not, newest first. */
-    public List<Deletion> deletions(String account, Duration within, int limit) {
-        return store.latest(Provider.OCI, account, DELETIONS, clocks.now(account) - within.toMillis(), limit).stream()
+    /**
+     * The deletions accepted within the given period, finished or not, newest first.
+     *
+     * @param queuePrefix an {@link Ocid#queuePrefix}, which selects one queue and its consumer groups; empty for all
+     */
+    public List<Deletion> deletions(String account, String queuePrefix, Duration within, int limit) {
+        long after = clocks.now(account) - within.toMillis();
+        return store.latest(Provider.OCI, account, DELETIONS, after, RESOURCE, queuePrefix, limit).stream()
                 .flatMap(request -> Stream.ofNullable(request.attributes().get(LAST_STATE))
                         .map(lastState -> new Deletion(resourceId(request), lastState)))
                 .toList();
