@@ -80,17 +80,17 @@ class WrongRegionLog {
                     key.name(),
                     key.account(),
                     otherRegion,
-                    remedies(key.region()));
+                    remedies(key.region(), otherRegion));
         }
     }
 
-    private String remedies(String requestedRegion) {
+    private String remedies(String requestedRegion, String queueRegion) {
         if (settings.oneRegion()) {
             return "To reach it, set POLYQUEUE_AWS_REGION to that region or POLYQUEUE_AWS_ONE_REGION to false";
         }
         return "Use that region in the client and its queue URL, or create the queue in " + requestedRegion
-                + " (in a queue file, set its region). To let all clients use one region, set POLYQUEUE_AWS_REGION to"
-                + " that region and POLYQUEUE_AWS_ONE_REGION to true";
+                + " (in a queue file, set its region). To let all clients use one region, set POLYQUEUE_AWS_REGION to "
+                + queueRegion + " and POLYQUEUE_AWS_ONE_REGION to true";
     }
 
     /** Clients can make up any region. */

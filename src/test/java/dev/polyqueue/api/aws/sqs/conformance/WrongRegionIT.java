@@ -63,7 +63,7 @@ class WrongRegionIT {
                 .contains("INFO A request in eu-west-1 did not find the SQS queue " + prefix + "name, but account"
                         + " 109000000001 has one in ap-south-2. Use that region in the client and its queue URL, or"
                         + " create the queue in eu-west-1 (in a queue file, set its region). To let all clients use"
-                        + " one region, set POLYQUEUE_AWS_REGION to that region and POLYQUEUE_AWS_ONE_REGION to true");
+                        + " one region, set POLYQUEUE_AWS_REGION to ap-south-2 and POLYQUEUE_AWS_ONE_REGION to true");
     }
 
     @Test
