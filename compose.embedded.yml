@@ -14,7 +14,7 @@ services:
       POLYQUEUE_LAMBDA_ENDPOINT:
       # The values for a template's parameters, passed through in the same way
       POLYQUEUE_AWS_TEMPLATE_PARAMETERS:
-      # The default region, and whether all clients use it. Passed through too, because an empty value stops the start
+      # The default region, and whether all clients use it. Don't give them empty defaults, or the server won't start
       POLYQUEUE_AWS_REGION:
       POLYQUEUE_AWS_ONE_REGION:
       # The image is lenient for those who come from other emulators. The jar is not

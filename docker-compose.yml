@@ -34,7 +34,7 @@ services:
       POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
       # The values for a template's parameters, passed through from your shell if they are set
       POLYQUEUE_AWS_TEMPLATE_PARAMETERS:
-      # The default region, and whether all clients use it. Passed through too, because an empty value stops the start
+      # The default region, and whether all clients use it. Don't give them empty defaults, or the server won't start
       POLYQUEUE_AWS_REGION:
       POLYQUEUE_AWS_ONE_REGION:
     secrets:
