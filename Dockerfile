@@ -25,7 +25,7 @@ RUN $BUILD && java -Djarmode=tools -jar target/polyqueue.jar extract --layers --
     && find layers -exec touch -d 2026-01-01T00:00:00Z {} +
 
 # Java 25 needs a third less processor time per request than 17.
-FROM docker.io/library/eclipse-temurin:25.0.4_7-jre-resolute AS server
+FROM docker.io/library/eclipse-temurin:25.0.5.1_2-jre-resolute AS server
 # For the health checks in other people's compose files
 RUN apt-get update -q && apt-get install -y -q --no-install-recommends curl wget jq netcat-openbsd && rm -rf /var/lib/apt/lists/*
 # PostgreSQL runs as the owner of the data directory even if root starts the server, so both images can use the same

@@ -16,6 +16,9 @@ updates:
       - dependency-name: 'com.sun.xml.bind:jaxb-impl'
       # from 1.10 on, it prints a notice into the output of every test run
       - dependency-name: 'net.jqwik:*'
+      # these have CVE-2026-22028, which is fixed in 10.26.10, 10.27.3 and 10.28.2
+      - dependency-name: 'org.webjars.npm:preact'
+        versions: ['[10.26.5,10.26.10)', '[10.27.0,10.27.3)', '[10.28.0,10.28.2)']
   - package-ecosystem: npm
     directories: [/clients/node, /examples/node-sqs-consumer, /examples/lambda-powertools, /examples/node-oci-consumer-groups, /examples/node-mns]
     schedule:

@@ -39,11 +39,14 @@ for entry in "${platforms[@]}"; do
   postgres=embedded-postgres-binaries-$postgres
   profiles=release,corretto
   [[ -n $corretto ]] || profiles='release,!corretto'
+  # Selects this platform's profile, and turns off the others, one of which may match the build machine
+  for other in linux-arm64 mac-amd64 mac-arm64 windows-amd64; do
+    if [[ $other == "$platform" ]]; then profiles+=,postgres-$other; else profiles+=',!'postgres-$other; fi
+  done
   name=polyqueue-$version-$platform
   echo "Building $name.jar"
   rm -f target/polyqueue.jar
-  mvn -q -B -P "$profiles" -Dmaven.test.skip -Dmaven.main.skip=$compiled -Dpostgres.binaries.artifact="$postgres" \
-    -Dcorretto.classifier="$corretto" package
+  mvn -q -B -P "$profiles" -Dmaven.test.skip -Dmaven.main.skip=$compiled package
   compiled=true
   bundled=$(jar tf target/polyqueue.jar | sed -n 's|.*/\(embedded-postgres-binaries-.*\)-[0-9.]*\.jar$|\1|p')
   [[ $bundled == "$postgres" ]] || { echo "$name.jar must contain only $postgres, but contains: $bundled" >&2; exit 1; }

@@ -60,11 +60,11 @@ make_debian() {
 }
 
 add_postgres() {
-  local arch=amd64 binaries
+  local arch=amd64 binaries version
   [[ $(uname -m) != aarch64 ]] || arch=arm64v8
   binaries=embedded-postgres-binaries-linux-$arch
-  mvn -q -B dependency:copy -DoutputDirectory="$work/binaries" \
-    "-Dartifact=io.zonky.test.postgres:$binaries:$(sed -n 's/.*<postgres.binaries.version>\(.*\)<.*/\1/p' pom.xml)"
+  version=$(awk -F '[<>]' '/<postgres.binaries.version>/ { print $3; exit }' pom.xml) # the first one is for Linux
+  mvn -q -B dependency:copy -DoutputDirectory="$work/binaries" "-Dartifact=io.zonky.test.postgres:$binaries:$version"
   (cd "$work/binaries" && "$jdk/bin/jar" xf "$binaries"-*.jar)
   mkdir -p "$1/usr/lib/postgresql/18"
   tar -C "$1/usr/lib/postgresql/18" -xJf "$work"/binaries/postgres-*.txz
