@@ -400,9 +400,16 @@ public final class Exchange implements AsyncListener {
         abort(event.getThrowable());
     }
 
+    /**
+     * Tomcat times out all open requests when it stops. Their connections are closed, because SDKs retry after that,
+     * and because completing a streamed response would pass it off as whole.
+     */
     @Override
     public void onTimeout(AsyncEvent event) {
-        abort(null);
+        if (request.isAsyncStarted()) { // otherwise Spring has already handled the timeout of a request of its own
+            async = event.getAsyncContext();
+            cut();
+        }
     }
 
     @Override

@@ -20,16 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/**
- * Once a second, Tomcat looks for timeouts among the processors of waiting requests. If that thread is preempted, it
- * reaches a processor which has since gone on to another request. This test does the same, but all the time.
- */
+/** Tomcat's timeouts for asynchronous requests. {@code ShutdownIT} covers those that a shutdown causes. */
 @Slow
 @UsesExclusiveServer
 class AsyncTimeoutIT {
 
     private static final int REQUESTS = 200;
 
+    /**
+     * Once a second, Tomcat looks for timeouts among the processors of waiting requests. If that thread is preempted, it
+     * reaches a processor which has since gone on to another request. This test does the same, but all the time.
+     */
     @Test
     void aLateTimeoutCheckLosesNoResponse() {
         TestServer server = SharedServer.EXCLUSIVE.get();
@@ -57,6 +58,20 @@ class AsyncTimeoutIT {
         } finally {
             over.set(true);
         }
+    }
+
+    @Test
+    void aRequestThatSpringTimesOutGetsItsErrorInsteadOfAClosedConnection() {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        Set<Processor> waiting = waitingProcessors(server);
+        await().until(waiting::isEmpty);
+        CompletableFuture<HttpResponse<String>> check =
+                Http.sendAsync(Http.request(server.url() + "/_polyqueue/events?body=never&wait=30s"));
+        await().until(() -> !waiting.isEmpty());
+
+        waiting.iterator().next().timeoutAsync(-1); // -1 ends the wait now
+
+        assertThat(check.join().statusCode()).as(check.join().body()).isEqualTo(503);
     }
 
     @SuppressWarnings("unchecked")
