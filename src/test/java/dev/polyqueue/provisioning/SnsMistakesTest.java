@@ -40,6 +40,8 @@ class SnsMistakesTest {
             {queue: q, FilterPolicy: ^{a: {b: [c]}}}                   | does not support nested filter policy
             {queue: q, deadLetterQueue: ^d.fifo}                       | must use a standard queue
             {queue: q, deadLetterQueue: ^d, RedrivePolicy: {}}         | remove one of them
+            {queue: q, RedrivePolicy: ^{deadLetterTargetArn: "arn:aws:sqs:us-east-1:000000000000:d", \
+            maxReceiveCount: 1}}                                       | Attribute maxReceiveCount is unknown
             {queue: q}, ^{Protocol: SQS, Endpoint: "arn:aws:sqs:us-east-1:000000000000:q"} | is already declared at
             """)
     void aMistakeInASubscriptionIsReportedAtItsValue(String subscriptions, String text) {

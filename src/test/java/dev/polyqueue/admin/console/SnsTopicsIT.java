@@ -7,6 +7,7 @@ import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -111,6 +112,25 @@ class SnsTopicsIT {
                         .attributes()
                         .get("RedrivePolicy"))
                 .contains(other.account + ":dead");
+    }
+
+    @Test
+    void aRedrivePolicyWithAnUnknownMemberIsRefusedUnlessItIsAlreadyStored() {
+        String queue = sns.queue();
+        String policy = Sns.queueRedrivePolicy(queue + "-dead");
+        String subscription = sns.subscribe(topic, "sqs", queue, Sns.redrivingTo(queue + "-dead", false));
+        String path = "/subscriptions/" + Sns.nameOf(subscription);
+
+        for (HttpResponse<String> refused : List.of(
+                send("POST", "/subscriptions", "{\"queue\": \"other\", \"RedrivePolicy\": " + policy + "}"),
+                send("PATCH", path, "{\"RedrivePolicy\": " + policy + "}"))) {
+            assertThat(refused.statusCode()).isEqualTo(400);
+            assertThat(refused.body()).contains("Attribute maxReceiveCount is unknown");
+        }
+
+        sns.storeRedrivePolicy(subscription, policy);
+        send("PATCH", path, "{\"RawMessageDelivery\": true}");
+        assertThat(sns.subscriptionAttributes(subscription)).containsEntry("RawMessageDelivery", "true");
     }
 
     private JsonNode latestEvent(String subscription) {

@@ -289,6 +289,27 @@ class TemplatesIT {
         assertThat(declare("sqs: {queues: [{nam: a}]}", Map.of()).toString()).contains("template.yaml:1:");
     }
 
+    @Test
+    void aSubscriptionWithAQueuesRedrivePolicyIsRefusedAtThePolicy() {
+        Reply refused = declare("""
+                Resources:
+                  Orders: {Type: AWS::SQS::Queue}
+                  Dead: {Type: AWS::SQS::Queue}
+                  Events: {Type: AWS::SNS::Topic}
+                  OrderEvents:
+                    Type: AWS::SNS::Subscription
+                    Properties:
+                      TopicArn: !Ref Events
+                      Protocol: sqs
+                      Endpoint: !GetAtt Orders.Arn
+                      RedrivePolicy: {deadLetterTargetArn: !GetAtt Dead.Arn, maxReceiveCount: 1}
+                """, Map.of());
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.toString()).contains("template.yaml:11:", "Attribute maxReceiveCount is unknown");
+        assertThat(sns.listTopics().topics()).isEmpty();
+    }
+
     /** The files are the output of aws-cdk-lib 2.278 and of Serverless 3.40, for small applications of our own. */
     @ParameterizedTest
     @CsvSource({"cdk.template.json, Orders, Billing", "serverless.template.json, OrdersQueue, BillingLambdaFunction"})

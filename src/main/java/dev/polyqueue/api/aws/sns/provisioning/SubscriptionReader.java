@@ -12,6 +12,7 @@ import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.api.aws.sns.subscription.RedrivePolicy;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
@@ -176,7 +177,7 @@ final class SubscriptionReader {
             return "";
         }
         String queue = queueArn(DEAD_LETTER_QUEUE);
-        return queue == null ? null : Json.write(Map.of("deadLetterTargetArn", queue));
+        return queue == null ? null : Json.write(Map.of(RedrivePolicy.TARGET, queue));
     }
 
     /** The ARN of the subscribed function, in the subscription's account and region; null if the name is invalid. */

@@ -29,6 +29,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.PushPolicy;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -81,15 +82,16 @@ class SnsSubscriptionService {
         // checked first, so that policy evaluation sees only texts of a bounded length
         SubscriptionRules.checkLength(sent.protocol(), addressOf(sent));
         // corrected before the access check, or a policy that denies the queue's real ARN could be bypassed
-        SubscribeRequest request = withCorrectedQueueArn(sent, caller);
+        SubscribeRequest addressed = withCorrectedQueueArn(sent, caller);
         access.check(
                 caller,
                 topic,
                 Map.of(
                         "sns:protocol",
-                        request.protocol().toLowerCase(Locale.ROOT),
+                        addressed.protocol().toLowerCase(Locale.ROOT),
                         "sns:endpoint",
-                        addressOf(request)));
+                        addressOf(addressed)));
+        SubscribeRequest request = addressed.withAttributes(withCorrectedRedrivePolicy(sent.attributes(), caller));
         Draft wanted = draft(topic, request, caller);
         access.checkQueue(caller, topic.key(), wanted.endpoint().queue());
         access.checkQueue(caller, topic.key(), wanted.definition().deadLetterQueue());
@@ -121,6 +123,17 @@ class SnsSubscriptionService {
                 corrected.toString(),
                 request.attributes(),
                 request.returnSubscriptionArn());
+    }
+
+    /** People copy a queue's redrive policy, with its {@code maxReceiveCount}, and other emulators accept that. */
+    private Map<String, String> withCorrectedRedrivePolicy(Map<String, String> attributes, AwsCaller caller) {
+        List<String> extra = RedrivePolicy.extraMembers(attributes);
+        if (extra.isEmpty()) {
+            return attributes;
+        }
+        String mistake = "A subscription's RedrivePolicy includes members that SNS does not support: "
+                + String.join(", ", extra);
+        return leniency.tolerates(caller, mistake) ? RedrivePolicy.withoutExtraMembers(attributes) : attributes;
     }
 
     private Subscription add(TopicKey key, Draft wanted, SubscribeRequest request, AwsCaller caller) {
@@ -176,12 +189,17 @@ class SnsSubscriptionService {
         }
         if (existing.isPresent()
                 && !SubscriptionRules.agree(
-                        existing.get().definition(),
+                        withoutExtraMembers(existing.get().definition()),
                         wanted.definition(),
                         request.attributes().keySet())) {
             throw SnsError.SUBSCRIPTION_EXISTS.exception();
         }
         return existing;
+    }
+
+    /** No request can repeat the extra members of a stored redrive policy, so they must not count as a difference. */
+    private static Subscription.Definition withoutExtraMembers(Subscription.Definition stored) {
+        return stored.withAttributes(RedrivePolicy.withoutExtraMembers(stored.attributes()));
     }
 
     /**
@@ -302,8 +320,11 @@ class SnsSubscriptionService {
                     Subscription subscription =
                             finder.in(topic, arn).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
                     finder.checkAccess(caller, topic, subscription);
-                    Subscription.Definition definition =
-                            rules(topic).change(subscription.endpoint(), subscription.definition(), change);
+                    Subscription.Definition definition = rules(topic)
+                            .change(
+                                    subscription.endpoint(),
+                                    subscription.definition(),
+                                    withCorrectedRedrivePolicy(change, caller));
                     if (change.containsKey(SubscriptionAttributes.RAW)) { // SNS refuses even false here
                         SubscriptionRules.checkRawDelivery(
                                 SubscriptionAttributes.of(subscription).protocol());

@@ -10,4 +10,9 @@ record SubscribeRequest(
         @NotNull String protocol,
         @Nullable String endpoint,
         Map<String, String> attributes,
-        @Nullable Boolean returnSubscriptionArn) {}
+        @Nullable Boolean returnSubscriptionArn) {
+
+    SubscribeRequest withAttributes(Map<String, String> changed) {
+        return new SubscribeRequest(topicArn, protocol, endpoint, changed, returnSubscriptionArn);
+    }
+}

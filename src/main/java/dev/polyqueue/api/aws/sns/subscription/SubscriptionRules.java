@@ -35,6 +35,7 @@ import dev.polyqueue.engine.topic.Subscription.Definition;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.push.HttpAddress;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -236,7 +237,8 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
             }
             case FILTER_POLICY_SCOPE -> FilterPolicyScope.parse(value) == FilterPolicyScope.MESSAGE_BODY ? value : null;
             case FILTER_POLICY -> value.isEmpty() || isEmptyObject(FilterPolicy.document(value)) ? null : value;
-            case REDRIVE_POLICY, DELIVERY_POLICY -> value.isEmpty() ? null : value;
+            case REDRIVE_POLICY -> value.isEmpty() ? null : checkRedriveMembers(value);
+            case DELIVERY_POLICY -> value.isEmpty() ? null : value;
             case ROLE_ARN -> {
                 if (!value.isEmpty() && !isArn(value)) {
                     throw invalid(ROLE_ARN, value + " is not a valid ARN");
@@ -251,6 +253,15 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
             }
             default -> throw new IllegalStateException("No rule checks the attribute " + name);
         };
+    }
+
+    /** Applies only to a new policy, so that a stored one does not block changes to the other attributes. */
+    private static String checkRedriveMembers(String policy) {
+        List<String> unknown = RedrivePolicy.unknownMembers(JsonAttribute.parse(REDRIVE_POLICY, policy));
+        if (!unknown.isEmpty()) {
+            throw invalid(REDRIVE_POLICY, "invalid JSON. Attribute " + unknown.get(0) + " is unknown.");
+        }
+        return policy;
     }
 
     private static boolean isEmptyObject(JsonNode policy) {
@@ -291,7 +302,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         if (text == null) {
             return null;
         }
-        JsonNode target = JsonAttribute.parse(REDRIVE_POLICY, text).path("deadLetterTargetArn");
+        JsonNode target = JsonAttribute.parse(REDRIVE_POLICY, text).path(RedrivePolicy.TARGET);
         QueueKey queue = target.stringValueOpt()
                 .flatMap(this::queue)
                 .orElseThrow(() -> invalid(REDRIVE_POLICY, "deadLetterTargetArn is an invalid arn"));

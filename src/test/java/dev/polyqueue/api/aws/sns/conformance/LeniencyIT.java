@@ -14,6 +14,7 @@ import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,8 @@ import software.amazon.awssdk.services.sqs.model.InvalidAttributeNameException;
 class LeniencyIT {
 
     private static final String UNKNOWN_ATTRIBUTE = "Attributes Reason: AttributeName";
+    private static final String REDRIVE = "RedrivePolicy";
+    private static final String UNKNOWN_MEMBER = "RedrivePolicy: invalid JSON. Attribute %s is unknown.";
 
     /** As recorded from serverless-offline-sqs 8.0.0, which {@code scripts/serverless-offline.sh} runs. */
     private static final String REQUEST_OF_THE_PLUGIN =
@@ -73,6 +76,93 @@ class LeniencyIT {
     }
 
     @Test
+    @Contract(value = "3.2", evidence = Evidence.ASSUMED)
+    void onlyALenientServerDropsUnknownMembersFromARedrivePolicy() {
+        String topic = lenient.topic();
+        String dead = lenient.queue();
+        String missing = dead + "-missing";
+        Map<String, String> copied = Map.of(REDRIVE, Sns.queueRedrivePolicy(dead), "RawMessageDelivery", "true");
+
+        String subscription = lenient.subscribe(topic, "sqs", missing, copied);
+
+        assertThat(lenient.subscribe(topic, "sqs", missing, copied)).isEqualTo(subscription);
+        assertThat(lenient.subscriptionAttributes(subscription)).containsAllEntriesOf(Sns.redrivingTo(dead, true));
+        lenient.publish(topic, "Hello");
+        assertThat(lenient.bodies(dead)).containsExactly("Hello");
+
+        assertInvalid(
+                "Attributes Reason: " + UNKNOWN_MEMBER.formatted("maxReceiveCount"),
+                () -> strict.subscribe(strict.topic(), "sqs", missing, copied));
+        assertOneWarningFromEachServer("maxReceiveCount");
+    }
+
+    @Test
+    void settingARedrivePolicyDropsEveryUnknownMemberWithAShortWarning() {
+        String dead = lenient.queue();
+        String policy = "{\"a\\nb\":null,\"deadLetterTargetArn\":\"%s\",\"%s\":1}".formatted(dead, "c".repeat(10_000));
+        String subscription = lenient.subscribe(lenient.topic(), "sqs", dead + "-missing", Map.of());
+        String refusing = strict.subscribe(strict.topic(), "sqs", dead + "-missing", Map.of());
+
+        lenient.setOnSubscription(subscription, REDRIVE, policy);
+
+        assertThat(lenient.subscriptionAttributes(subscription)).containsAllEntriesOf(Sns.redrivingTo(dead, false));
+        assertInvalid(UNKNOWN_MEMBER.formatted("a\nb"), () -> strict.setOnSubscription(refusing, REDRIVE, policy));
+        assertOneWarningFromEachServer("a?b, ccc");
+        assertThat(log.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(1_000));
+    }
+
+    @Test
+    void aValidRedrivePolicyIsKeptAsSentWithoutAWarning() {
+        for (Sns sns : List.of(lenient, strict)) {
+            String dead = sns.queue();
+            String policy = "{ \"deadLetterTargetArn\": \"" + dead + "\" }";
+
+            String subscription = sns.subscribe(sns.topic(), "sqs", dead + "-missing", Map.of(REDRIVE, policy));
+            assertThat(sns.subscriptionAttributes(subscription)).containsEntry(REDRIVE, policy);
+            sns.setOnSubscription(subscription, REDRIVE, "");
+            assertThat(sns.subscriptionAttributes(subscription)).doesNotContainKey(REDRIVE);
+            sns.setOnSubscription(subscription, REDRIVE, policy);
+            assertThat(sns.subscriptionAttributes(subscription)).containsEntry(REDRIVE, policy);
+        }
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void aStoredRedrivePolicyWithAnUnknownMemberKeepsWorking() {
+        for (Sns sns : List.of(lenient, strict)) {
+            String topic = sns.topic();
+            String dead = sns.queue();
+            String missing = dead + "-missing";
+            String subscription = sns.subscribe(topic, "sqs", missing, Sns.redrivingTo(dead, false));
+            sns.storeRedrivePolicy(subscription, Sns.queueRedrivePolicy(dead));
+
+            sns.setOnSubscription(subscription, "RawMessageDelivery", "true");
+            sns.publish(topic, "Hello");
+
+            assertThat(sns.bodies(dead)).containsExactly("Hello");
+            assertThat(sns.subscribe(topic, "sqs", missing, Sns.redrivingTo(dead, true)))
+                    .isEqualTo(subscription);
+            assertInvalid(
+                    "Attributes Reason: Subscription already exists with different attributes",
+                    () -> sns.subscribe(topic, "sqs", missing, Sns.redrivingTo(dead + "-other", true)));
+            assertThat(sns.subscriptionAttributes(subscription)).containsEntry(REDRIVE, Sns.queueRedrivePolicy(dead));
+        }
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void aLenientServerRepeatsTheSubscribeThatStoredAnUnknownMember() {
+        String topic = lenient.topic();
+        String queue = lenient.queue();
+        String policy = Sns.queueRedrivePolicy(queue + "-dead");
+        String subscription = lenient.subscribe(topic, "sqs", queue, Map.of(REDRIVE, policy));
+        lenient.storeRedrivePolicy(subscription, policy);
+
+        assertThat(lenient.subscribe(topic, "sqs", queue, Map.of(REDRIVE, policy)))
+                .isEqualTo(subscription);
+    }
+
+    @Test
     void theServerlessOfflineQueueIsCreatedOnlyByALenientServer() {
         assertThat(sendAsThePlugin(lenient.server).statusCode()).isEqualTo(200);
         assertThat(sendAsThePlugin(lenient.server).statusCode()).isEqualTo(200);
@@ -100,6 +190,9 @@ class LeniencyIT {
         assertInvalid(
                 "Attributes Reason: RedrivePolicy: deadLetterTargetArn is an invalid arn",
                 () -> lenient.subscribe(topic, "sqs", queue, Sns.redrivingTo(mistaken, true)));
+        assertInvalid(
+                "Attributes Reason: " + UNKNOWN_MEMBER.formatted("target"),
+                () -> lenient.subscribe(topic, "sqs", queue, Map.of(REDRIVE, "{\"target\":\"" + queue + "\"}")));
         assertInvalid(UNKNOWN_ATTRIBUTE, () -> lenient.subscribe(topic, "sqs", queue, Map.of("Team", "a")));
         assertInvalid("AttributeName", () -> lenient.set(topic, "Team", "a"));
         for (String name : new String[] {"TopicArn", "SubscriptionsPending", "FifoThroughputScope"}) {

@@ -3,7 +3,11 @@ package dev.polyqueue.api.aws.sns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.polyqueue.api.aws.sns.TopicArn;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
@@ -141,6 +145,35 @@ public final class Sns {
     /** The attributes of a subscription with a dead-letter queue. */
     public static Map<String, String> redrivingTo(String queue, boolean raw) {
         return Map.of("RedrivePolicy", "{\"deadLetterTargetArn\":\"" + queue + "\"}", "RawMessageDelivery", "" + raw);
+    }
+
+    /** A queue's redrive policy, which people copy to subscriptions by mistake. */
+    public static String queueRedrivePolicy(String target) {
+        return "{\"deadLetterTargetArn\":\"" + target + "\",\"maxReceiveCount\":1}";
+    }
+
+    public Map<String, String> subscriptionAttributes(String subscription) {
+        return client.getSubscriptionAttributes(request -> request.subscriptionArn(subscription))
+                .attributes();
+    }
+
+    public void setOnSubscription(String subscription, String name, String value) {
+        client.setSubscriptionAttributes(request ->
+                request.subscriptionArn(subscription).attributeName(name).attributeValue(value));
+    }
+
+    /** Replaces the text of a subscription's redrive policy without checking it, as an earlier version did. */
+    public void storeRedrivePolicy(String subscription, String policy) {
+        String topic = subscription.substring(0, subscription.lastIndexOf(':'));
+        server.bean(TopicService.class)
+                .edit(new TopicArn(REGION, account, nameOf(topic)).key(), locked -> {
+                    Subscription stored =
+                            locked.topic().subscription(nameOf(subscription)).orElseThrow();
+                    SubscriptionAttributes changed =
+                            SubscriptionAttributes.of(stored).with("RedrivePolicy", policy);
+                    return locked.change(stored, stored.definition().withAttributes(changed.stored()));
+                })
+                .orElseThrow();
     }
 
     public static MessageAttributeValue attribute(@Nullable String type, String value) {

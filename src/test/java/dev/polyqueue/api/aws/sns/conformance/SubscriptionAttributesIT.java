@@ -21,9 +21,7 @@ class SubscriptionAttributesIT {
     private String arn = sns.subscribe(topic, "sqs", queues + "orders", Map.of());
 
     private Map<String, String> attributes() {
-        return sns.client
-                .getSubscriptionAttributes(request -> request.subscriptionArn(arn))
-                .attributes();
+        return sns.subscriptionAttributes(arn);
     }
 
     private void set(String name, @Nullable String value) {
@@ -131,6 +129,30 @@ class SubscriptionAttributesIT {
         assertInvalid(
                 "Delivery protocol [sms] does not support raw message delivery.",
                 () -> set("RawMessageDelivery", "false"));
+    }
+
+    @Test
+    @Contract(value = "3.2", evidence = Evidence.REPORTED)
+    void aRedrivePolicyWithAReceiveCountIsRefused() {
+        aBadAttributeIsRefusedAndChangesNothing(
+                "RedrivePolicy",
+                Sns.queueRedrivePolicy(queues + "dead"),
+                "RedrivePolicy: invalid JSON. Attribute maxReceiveCount is unknown.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"b":1,"deadLetterTargetArn":"%s","a":2}            | invalid JSON. Attribute b is unknown.
+            {"deadLetterTargetArn":"%s","maxReceiveCount":null} | invalid JSON. Attribute maxReceiveCount is unknown.
+            {"DeadLetterTargetArn":"%s"}                        | invalid JSON. Attribute DeadLetterTargetArn is unknown.
+            {"maxReceiveCount":1}                               | invalid JSON. Attribute maxReceiveCount is unknown.
+            {}                                                  | deadLetterTargetArn is an invalid arn
+            ["%s"]                                              | deadLetterTargetArn is an invalid arn
+            """)
+    @Contract(value = "3.2", evidence = Evidence.ASSUMED)
+    void aRedrivePolicyHasATargetAndNoOtherMember(String policy, String error) {
+        aBadAttributeIsRefusedAndChangesNothing(
+                "RedrivePolicy", policy.formatted(queues + "dead"), "RedrivePolicy: " + error);
     }
 
     @Test
