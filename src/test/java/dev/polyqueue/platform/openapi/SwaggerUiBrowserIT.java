@@ -258,7 +258,8 @@ class SwaggerUiBrowserIT {
         browser.await().until(ExpectedConditions.presenceOfElementLocated(operation));
         WebElement block = browser.driver().findElement(operation);
         toggle(block);
-        content(block, "button.execute");
+        // "Execute" appears before Swagger UI has resolved the operation, and does nothing until then
+        content(block, ".responses-wrapper");
         return block;
     }
 
