@@ -1201,7 +1201,12 @@ paths:
           type:
           - string
           - "null"
-      - $ref: "#/components/parameters/Search"
+      - name: search
+        in: query
+        description: "Text to find in the body (case-insensitive), or a message ID"
+        schema:
+          type: string
+        example: E
       - $ref: "#/components/parameters/State"
       - $ref: "#/components/parameters/SentAfter"
       - $ref: "#/components/parameters/SentBefore"
@@ -4892,7 +4897,6 @@ components:
       description: "Text to find in the body (case-insensitive), or a message ID"
       schema:
         type: string
-      example: E
     SentAfter:
       name: sentAfter
       in: query

@@ -334,7 +334,6 @@ paths:
           in: query
           description: Return only this queue's mappings
           schema: {type: string}
-          example: 'arn:aws:sqs:us-east-1:000000000000:invoices'
         - name: FunctionName
           in: query
           description: Return only this function's mappings
@@ -347,6 +346,7 @@ paths:
           in: query
           description: No more than 100 are returned
           schema: {type: integer, minimum: 1, maximum: 10000}
+          example: 10
       responses:
         '200':
           description: Success

@@ -322,7 +322,6 @@ paths:
         required: false
         schema:
           type: string
-        example: inv
       - name: QueueType
         in: query
         description: '`normal` or `fifo`'
@@ -581,7 +580,6 @@ paths:
         required: false
         schema:
           type: string
-        example: billing
       - name: TopicType
         in: query
         description: "`normal`, or `fifo`, which matches no topic"
@@ -615,6 +613,7 @@ paths:
         required: false
         schema:
           type: integer
+        example: 10
       - $ref: "#/components/parameters/Version"
       responses:
         "200":
@@ -887,14 +886,12 @@ paths:
         required: false
         schema:
           type: string
-        example: billing
       - name: SubscriptionName
         in: query
         description: A name prefix
         required: false
         schema:
           type: string
-        example: to-queue
       - name: EndpointType
         in: query
         description: The endpoint type
@@ -930,6 +927,7 @@ paths:
         required: false
         schema:
           type: integer
+        example: 10
       - $ref: "#/components/parameters/Version"
       responses:
         "200":

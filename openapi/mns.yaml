@@ -272,7 +272,6 @@ paths:
         schema:
           type: string
           default: ""
-        example: order
       - name: x-mns-marker
         in: header
         description: The `NextMarker` from the previous response
@@ -1144,7 +1143,6 @@ paths:
         schema:
           type: string
           default: ""
-        example: event
       - name: x-mns-marker
         in: header
         description: The `NextMarker` from the previous response
@@ -1464,7 +1462,6 @@ paths:
         schema:
           type: string
           default: ""
-        example: to-
       - name: x-mns-marker
         in: header
         description: The `NextMarker` from the previous response

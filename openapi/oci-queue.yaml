@@ -708,14 +708,13 @@ paths:
       parameters:
       - name: queueId
         in: query
-        description: The queue's OCID
+        description: Return only this queue's consumer groups
         required: false
         schema:
           type: string
           maxLength: 255
           minLength: 1
           pattern: "^[^\\x00-\\x1f\\x7f-\\x9f]*$"
-        example: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
       - name: lifecycleState
         in: query
         description: Return only results in this state

@@ -100,13 +100,12 @@ paths:
         description: "The account to use: 12 digits or `default`"
         schema:
           type: string
-        example: "000000000000"
+        example: default
       - name: queue
         in: query
         description: "The queue's name, logical ID, URL, ARN or OCID. If more than one queue has that name, append `@` and the region or compartment. If no queue has that name, `billing` refers to the OCI consumer group named `billing`, and `billing-dlq` to the group's dead-letter queue"
         schema:
           type: string
-        example: peeked
       - name: consumerGroup
         in: query
         description: "An OCI consumer group's display name or OCID, or `primary`"
@@ -129,11 +128,10 @@ paths:
           type: string
       - name: type
         in: query
-        description: "The event type, or a comma-separated list of types"
+        description: "The event type, or a comma-separated list such as `sent,received`"
         schema:
           type: string
           pattern: "^[A-Za-z]+(,[A-Za-z]+)*$"
-        example: "sent,received"
       - name: messageId
         in: query
         description: "The message ID, as the API returns it"
@@ -312,13 +310,12 @@ paths:
         description: "The account to use: 12 digits or `default`"
         schema:
           type: string
-        example: "000000000000"
+        example: default
       - name: action
         in: query
-        description: The action name. Also matches the action's batch version
+        description: "The action name, such as `SendMessage`. Also matches the action's batch version"
         schema:
           type: string
-        example: SendMessage
       - name: queue
         in: query
         description: "The queue, specified as in *findEvents*"
@@ -385,7 +382,7 @@ paths:
         description: "The account to use: 12 digits or `default`"
         schema:
           type: string
-        example: "000000000000"
+        example: default
       responses:
         "200":
           description: OK
@@ -1096,7 +1093,7 @@ paths:
         description: "The account to use: 12 digits or `default`"
         schema:
           type: string
-        example: "000000000000"
+        example: default
       responses:
         "200":
           description: OK
@@ -1924,3 +1921,5 @@ x-operation-order:
 - getOciConfig
 - deleteAccount
 - resetAccount
+- getReport
+- listWarnings

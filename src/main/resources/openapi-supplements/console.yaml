@@ -150,7 +150,11 @@ operations:
     parameters:
       queue: {example: peeked}
       account: {example: '000000000000'}
-      search: {$ref: '#/components/parameters/Search'}
+      search: # unlike a list, a bulk action should not start out with every message
+        in: query
+        description: Text to find in the body (case-insensitive), or a message ID
+        schema: {type: string}
+        example: E
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
       sentBefore: {$ref: '#/components/parameters/SentBefore'}
@@ -318,7 +322,6 @@ components:
       in: query
       description: Text to find in the body (case-insensitive), or a message ID
       schema: {type: string}
-      example: E
     SentAfter:
       name: sentAfter
       in: query

@@ -35,6 +35,7 @@ everyOperation:
     QueueName: {example: invoices}
     TopicName: {example: billing}
     SubscriptionName: {example: to-queue}
+    PageSize: {example: 10}
   responses:
     '200': {description: Success}
     '400': {$ref: '#/components/responses/BadRequest'}
@@ -56,8 +57,7 @@ operations:
   GetQueueAttributes: {}
   ListQueue:
     parameters:
-      QueueName: {example: inv}
-      PageSize: {example: 10}
+      QueueName: {example: null}
   CreateTopic:
     responses:
       '409': {$ref: '#/components/responses/Exists'}
@@ -65,7 +65,9 @@ operations:
     parameters:
       MaxMessageSize: {example: 2048}
   GetTopicAttributes: {}
-  ListTopic: {}
+  ListTopic:
+    parameters:
+      TopicName: {example: null}
   Subscribe:
     parameters:
       PushType: {example: queue}
@@ -78,7 +80,10 @@ operations:
       NotifyStrategy: {example: EXPONENTIAL_DECAY_RETRY}
       DlqPolicy: {example: '{"Enabled":false}'}
   GetSubscriptionAttributes: {}
-  ListSubscriptionByTopic: {}
+  ListSubscriptionByTopic:
+    parameters:
+      TopicName: {example: null}
+      SubscriptionName: {example: null}
   TagResources:
     parameters:
       ResourceType: {example: queue}

@@ -178,8 +178,6 @@ operations:
       '404': {$ref: '#/components/responses/NoQueue'}
 
   ListQueue:
-    parameters:
-      x-mns-prefix: {example: order}
     responses:
       '200':
         description: Success
@@ -627,8 +625,6 @@ operations:
       '404': {$ref: '#/components/responses/NoTopic'}
 
   ListTopic:
-    parameters:
-      x-mns-prefix: {example: event}
     responses:
       '200':
         description: Success
@@ -760,8 +756,6 @@ operations:
       '404': {$ref: '#/components/responses/NoSubscription'}
 
   ListSubscriptionByTopic:
-    parameters:
-      x-mns-prefix: {example: to-}
     responses:
       '200':
         description: Success

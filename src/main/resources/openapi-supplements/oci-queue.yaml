@@ -252,6 +252,8 @@ operations:
       '409': {$ref: '#/components/responses/CreationConflict'}
       '413': {$ref: '#/components/responses/TooLarge'}
   ListConsumerGroups:
+    parameters:
+      queueId: {description: Return only this queue's consumer groups, example: null}
     responses:
       '200':
         headers: {opc-next-page: {$ref: '#/components/headers/NextPage'}}

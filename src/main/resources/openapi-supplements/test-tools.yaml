@@ -31,6 +31,7 @@ everyOperation:
 operations:
   findEvents:
     parameters:
+      account: {example: default}
       queue:
         in: query
         description: >-
@@ -38,7 +39,6 @@ operations:
           compartment. If no queue has that name, `billing` refers to the OCI consumer group named `billing`, and
           `billing-dlq` to the group's dead-letter queue
         schema: {type: string}
-        example: peeked
       consumerGroup: {in: query, description: "An OCI consumer group's display name or OCID, or `primary`", schema: {type: string}}
       topic: {in: query, description: The topic name, schema: {type: string}}
       subscription:
@@ -48,9 +48,8 @@ operations:
       endpoint: {in: query, description: A phone number or a subscription's endpoint, schema: {type: string}}
       type:
         in: query
-        description: The event type, or a comma-separated list of types
+        description: The event type, or a comma-separated list such as `sent,received`
         schema: {type: string, pattern: '^[A-Za-z]+(,[A-Za-z]+)*$'}
-        example: sent,received
       after: {example: 0}
       messageId:
         in: query
@@ -71,11 +70,11 @@ operations:
     parameters: {queue: {example: empty}}
   findRequests:
     parameters:
+      account: {example: default}
       action:
         in: query
-        description: The action name. Also matches the action's batch version
+        description: The action name, such as `SendMessage`. Also matches the action's batch version
         schema: {type: string}
-        example: SendMessage
       queue: {in: query, description: 'The queue, specified as in *findEvents*', schema: {type: string}}
       consumerGroup: {in: query, description: 'The OCI consumer group, specified as in *findEvents*', schema: {type: string}}
       topic: {in: query, description: The topic name, schema: {type: string}}
@@ -101,7 +100,8 @@ operations:
       anotherOrder: {value: {queue: payments, reorder: true, times: 3}}
       refusedWithTypo: {value: {action: SendMesage, error: RequestThrottled}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
-  listFaults: {}
+  listFaults:
+    parameters: {account: {example: default}}
   getFault:
     parameters: {id: {example: '4711'}}
   verifyFaults:
@@ -171,6 +171,9 @@ operations:
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   resetAccount:
     parameters: {account: {example: '100000000001'}}
+  getReport: {}
+  listWarnings:
+    parameters: {account: {example: default}}
 
 components:
   responses:

@@ -10,22 +10,37 @@ import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The documents are valid OpenAPI, and their schemas and examples are valid. */
 class DocumentsTest {
 
     private static final Pattern BEHIND_QUESTION_MARK = Pattern.compile("\\?([^}]+)");
+
+    /** Finds the lists by their operation IDs. */
+    private static final Pattern LIST = Pattern.compile("(?i)list|find|search|peek|export");
+
+    /** The optional values that a list may come with, as patterns for {@code operation name=value}. */
+    private static final List<String> HIDES_NOTHING = List.of(
+            ".+ (limit|PageSize|MaxItems|MaxResults|x-mns-ret-number|numOfMessages)=\\d+",
+            ".+ (sortBy|sortOrder)=.+",
+            ".+ lifecycleState=ACTIVE",
+            ".+ (x-mns-with-meta|ShowInvisible|ShowDelayed)=true", // these show more
+            ".+ after=0", // from the beginning
+            "(findEvents|findRequests|listFaults|listWarnings) account=default", // the same as leaving it out
+            "listSubscriptionEvents api=MNS"); // part of the topic's identity
 
     private static Function<String, Map<String, Object>> parser;
 
@@ -152,23 +167,41 @@ class DocumentsTest {
         }
     }
 
-    /** Swagger UI fills in every example, so an example for one of these filters would hide the user's own data. */
+    /** Swagger UI fills in every example, so an example for an optional filter would hide the user's own data. */
     @ParameterizedTest
-    @CsvSource({
-        "OCI_QUEUE, ListQueues, displayName",
-        "OCI_QUEUE, ListConsumerGroups, displayName",
-        "CONSOLE, listQueues, search"
-    })
-    void aListsNameFilterStartsEmpty(ApiDocument name, String id, String filter) {
-        Operation list = Document.of(name).operation(id);
+    @EnumSource
+    void aListsNameFilterStartsEmpty(ApiDocument name) {
+        List<String> filledIn = Document.of(name).operations().stream()
+                .filter(operation -> LIST.matcher(operation.id()).find())
+                .flatMap(list -> optionalValues(list).map(value -> list.id() + " " + value))
+                .toList();
 
-        assertThat(list.allParameters())
-                .map(parameter -> parameter.get("name").stringValue())
-                .contains(filter);
-        assertThat(list.parameters())
-                .map(Operation.Parameter::name)
-                .contains("limit")
-                .doesNotContain(filter);
+        assertThat(filledIn)
+                .filteredOn(value -> HIDES_NOTHING.stream().noneMatch(value::matches))
+                .isEmpty();
+    }
+
+    /** The optional parameters and body members that Swagger UI fills in, each as {@code name=value}. */
+    private static Stream<String> optionalValues(Operation operation) {
+        List<String> values = new ArrayList<>();
+        for (JsonNode parameter : operation.allParameters()) {
+            JsonNode schema = operation.document().resolve(parameter.get("schema"));
+            if (!parameter.path("required").asBoolean(false)) {
+                Stream.concat(
+                                Stream.of(parameter.path("example"), schema.path("example")),
+                                parameter.path("examples").valueStream().map(example -> example.path("value")))
+                        .filter(example -> !example.isMissingNode())
+                        .forEach(example -> values.add(parameter.get("name").stringValue() + "=" + example));
+            }
+        }
+        Operation.Example preselected = operation.examples().get(0);
+        if (preselected.body() != null) {
+            JsonNode schema = operation.document().resolve(operation.bodySchema());
+            ObjectNode body = (ObjectNode) operation.document().value(operation.bodyType(), schema, preselected.body());
+            schema.path("required").forEach(member -> body.remove(member.stringValue()));
+            body.forEachEntry((member, value) -> values.add(member + "=" + value));
+        }
+        return values.stream().map(value -> value.replace("\"", ""));
     }
 
     @Test
