@@ -41,6 +41,8 @@ export class NewQueueScreen extends Component {
       this.setState({ account: numberedAccount() });
     }
     if (filters.api !== this.props.filters.api) {
+      // Only the name carries over. The other fields are hidden in some APIs, or mean something else there
+      this.setState({ fifo: false, account: numberedAccount(), region: undefined });
       this.load();
     }
   }

@@ -106,6 +106,27 @@ class SettingsBrowserIT {
         pages.seeText("1 min 17 sec");
     }
 
+    @ParameterizedTest
+    @CsvSource({"OCI Queue, visibilityInSeconds", "Alibaba MNS, QueueType"})
+    void onlyTheNameSurvivesAChangeOfApi(String api, String attribute) {
+        String name = "switched-" + client.account;
+        pages.open("new?account=" + client.account);
+        pages.fill("Name", name);
+        pages.see(By.cssSelector("input[type=checkbox]")).click();
+        pages.seeText(".fifo");
+        pages.fill("Account", "another");
+        pages.fill("Region", "eu-west-1");
+        pages.fill("API", api);
+        pages.see(By.xpath("//span[@title='%s']".formatted(attribute)));
+        pages.press("Create");
+        pages.seeText("No messages");
+
+        assertThat(pages.browser.driver().getTitle()).isEqualTo(name + " · Polyqueue");
+        assertThat(pages.browser.driver().getCurrentUrl())
+                .contains("/" + client.account + "/")
+                .doesNotContain("eu-west-1");
+    }
+
     @Test
     void aFifoQueueGetsItsNameSuffix() {
         pages.open("new");
