@@ -165,7 +165,12 @@ export class NewQueueScreen extends Component {
                   autocomplete: 'off',
                   onInput: set('region'),
                 }),
-                small('Only clients that use this account and region can see the queue'),
+                small(
+                  api === 'MNS'
+                    ? 'Only clients that use this account can see the queue. Most users leave the region empty: MNS ' +
+                        "takes it from the endpoint's host name, not from the client's region setting"
+                    : 'Only clients that use this account and region can see the queue',
+                ),
               ),
             ),
         ),
