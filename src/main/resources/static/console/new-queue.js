@@ -41,8 +41,11 @@ export class NewQueueScreen extends Component {
       this.setState({ account: numberedAccount() });
     }
     if (filters.api !== this.props.filters.api) {
-      // Only the name carries over. The other fields are hidden in some APIs, or mean something else there
-      this.setState({ fifo: false, account: numberedAccount(), region: undefined });
+      // A field that the new API hides could no longer be cleared
+      this.setState({ fifo: false });
+      if (this.props.filters.api === 'OCI') {
+        this.setState({ account: numberedAccount(), region: undefined });
+      }
       this.load();
     }
   }

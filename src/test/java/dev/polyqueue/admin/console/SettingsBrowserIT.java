@@ -107,14 +107,14 @@ class SettingsBrowserIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"OCI Queue, visibilityInSeconds", "Alibaba MNS, QueueType"})
-    void onlyTheNameSurvivesAChangeOfApi(String api, String attribute) {
+    @CsvSource({"OCI Queue, visibilityInSeconds, false", "Alibaba MNS, QueueType, true"})
+    void aChangeOfApiClearsOnlyTheFieldsThatItHides(String api, String attribute, boolean showsAccount) {
         String name = "switched-" + client.account;
-        pages.open("new?account=" + client.account);
+        pages.open(showsAccount ? "new" : "new?account=" + client.account);
         pages.fill("Name", name);
         pages.see(By.cssSelector("input[type=checkbox]")).click();
         pages.seeText(".fifo");
-        pages.fill("Account", "another");
+        pages.fill("Account", showsAccount ? client.account : "another");
         pages.fill("Region", "eu-west-1");
         pages.fill("API", api);
         pages.see(By.xpath("//span[@title='%s']".formatted(attribute)));
@@ -122,9 +122,9 @@ class SettingsBrowserIT {
         pages.seeText("No messages");
 
         assertThat(pages.browser.driver().getTitle()).isEqualTo(name + " · Polyqueue");
-        assertThat(pages.browser.driver().getCurrentUrl())
-                .contains("/" + client.account + "/")
-                .doesNotContain("eu-west-1");
+        String address = pages.browser.driver().getCurrentUrl();
+        assertThat(address).contains("/" + client.account + "/");
+        assertThat(address.contains("eu-west-1")).as(address).isEqualTo(showsAccount);
     }
 
     @Test
