@@ -28,8 +28,8 @@ class AsyncTimeoutIT {
     private static final int REQUESTS = 200;
 
     /**
-     * Once a second, Tomcat looks for timeouts among the processors of waiting requests. If that thread is preempted, it
-     * reaches a processor which has since gone on to another request. This test does the same, but all the time.
+     * Once a second, Tomcat looks for timeouts among the processors of waiting requests. If that thread is preempted,
+     * it reaches a processor which has since gone on to another request. This test does the same, but all the time.
      */
     @Test
     void aLateTimeoutCheckLosesNoResponse() {

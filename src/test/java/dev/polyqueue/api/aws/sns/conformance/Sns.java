@@ -15,6 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -165,15 +166,15 @@ public final class Sns {
     /** Replaces the text of a subscription's redrive policy without checking it, as an earlier version did. */
     public void storeRedrivePolicy(String subscription, String policy) {
         String topic = subscription.substring(0, subscription.lastIndexOf(':'));
-        server.bean(TopicService.class)
+        Optional<?> edited = server.bean(TopicService.class)
                 .edit(new TopicArn(REGION, account, nameOf(topic)).key(), locked -> {
                     Subscription stored =
                             locked.topic().subscription(nameOf(subscription)).orElseThrow();
                     SubscriptionAttributes changed =
                             SubscriptionAttributes.of(stored).with("RedrivePolicy", policy);
                     return locked.change(stored, stored.definition().withAttributes(changed.stored()));
-                })
-                .orElseThrow();
+                });
+        assertThat(edited).isPresent();
     }
 
     public static MessageAttributeValue attribute(@Nullable String type, String value) {
