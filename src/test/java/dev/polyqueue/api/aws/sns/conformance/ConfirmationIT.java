@@ -60,9 +60,7 @@ class ConfirmationIT {
     }
 
     private Map<String, String> attributes(String arn) {
-        return sns.client
-                .getSubscriptionAttributes(request -> request.subscriptionArn(arn))
-                .attributes();
+        return sns.subscriptionAttributes(arn);
     }
 
     private static String token(JsonNode confirmation) {

@@ -97,8 +97,7 @@ class FilterPoliciesIT {
         String arn = subscribe(queue, "MessageAttributes", "{\"size\":[\"large\"]}");
         publish("before", "String", "small");
 
-        sns.client.setSubscriptionAttributes(request ->
-                request.subscriptionArn(arn).attributeName("FilterPolicy").attributeValue("{\"size\":[\"small\"]}"));
+        sns.setOnSubscription(arn, "FilterPolicy", "{\"size\":[\"small\"]}");
         publish("after", "String", "small");
 
         assertThat(sns.bodies(queue)).containsExactly("after");
@@ -153,8 +152,7 @@ class FilterPoliciesIT {
                         + " is too complex",
                 () -> sns.publish(topic, "{\"a\":1}"));
 
-        sns.client.setSubscriptionAttributes(request ->
-                request.subscriptionArn(arn).attributeName("FilterPolicy").attributeValue("{\"a\":[2]}"));
+        sns.setOnSubscription(arn, "FilterPolicy", "{\"a\":[2]}");
         sns.publish(topic, "{\"a\":2}");
         assertThat(sns.bodies(queue)).containsExactly("{\"a\":2}");
         assertThat(sns.bodies(unfiltered)).containsExactly("{\"a\":2}");

@@ -158,7 +158,7 @@ public final class Sns {
                 .attributes();
     }
 
-    public void setOnSubscription(String subscription, String name, String value) {
+    public void setOnSubscription(String subscription, String name, @Nullable String value) {
         client.setSubscriptionAttributes(request ->
                 request.subscriptionArn(subscription).attributeName(name).attributeValue(value));
     }

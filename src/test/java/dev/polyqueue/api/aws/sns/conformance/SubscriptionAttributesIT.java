@@ -25,8 +25,7 @@ class SubscriptionAttributesIT {
     }
 
     private void set(String name, @Nullable String value) {
-        sns.client.setSubscriptionAttributes(
-                request -> request.subscriptionArn(arn).attributeName(name).attributeValue(value));
+        sns.setOnSubscription(arn, name, value);
     }
 
     private String redriveTo(String queue) {
