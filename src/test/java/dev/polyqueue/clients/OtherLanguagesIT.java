@@ -24,10 +24,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs the tests of the clients for pytest and Node, and compares their texts with those of the Java client. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Order(1)
+@ResourceLock(TestServer.COMMON_NAMES)
 @Slow
 class OtherLanguagesIT {
 

@@ -37,6 +37,12 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  */
 public final class TestServer implements AutoCloseable {
 
+    /**
+     * The lock on names such as {@code mails} in the shared server's default accounts. While one test uses them, the
+     * server refuses another test's check that nothing happened in its own queue of the same name.
+     */
+    public static final String COMMON_NAMES = "common names in the shared server's default accounts";
+
     private static final ReentrantLock LOGGING = new ReentrantLock();
 
     private final TestDatabase database;
