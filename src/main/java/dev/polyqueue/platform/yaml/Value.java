@@ -51,6 +51,11 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
         return members;
     }
 
+    /** A list's items, or else the value itself; empty if it is absent. */
+    static List<Value> oneOrMore(@Nullable Value value) {
+        return value instanceof Items list ? list.values() : value == null ? List.of() : List.of(value);
+    }
+
     /** A scalar's text; empty for anything else. */
     static String text(@Nullable Value value) {
         return value instanceof Scalar scalar && !isNothing(scalar) ? scalar.text() : "";

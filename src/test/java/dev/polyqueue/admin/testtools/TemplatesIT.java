@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ClassPathResource;
 import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -310,11 +312,121 @@ class TemplatesIT {
         assertThat(sns.listTopics().topics()).isEmpty();
     }
 
+    @Test
+    void samsQueueForAFifoTopicKeepsAGroupInOrder() {
+        JsonNode account = ok(declare("""
+                Transform: AWS::Serverless-2016-10-31
+                Resources:
+                  Orders: {Type: AWS::SNS::Topic, Properties: {FifoTopic: true, ContentBasedDeduplication: true}}
+                  Ship:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {News: {Type: SNS, Properties: {Topic: !Ref Orders, SqsSubscription: true}}}}
+                """, Map.of()));
+        assertThat(account.at("/warnings")).isEmpty();
+        List<String> orders = IntStream.range(0, 25).mapToObj(n -> "order " + n).toList();
+        orders.forEach(order -> sns.publish(
+                message -> message.topicArn(account.at("/topics/0/arn").asString())
+                        .message(order)
+                        .messageGroupId("alice")));
+        String url = urlOf("ShipNewsQueue.fifo");
+
+        Message first =
+                tools.sqs.receiveMessage(one -> one.queueUrl(url)).messages().get(0);
+        assertThat(tools.sqs.receiveMessage(next -> next.queueUrl(url)).messages())
+                .isEmpty();
+        tools.sqs.changeMessageVisibility(release ->
+                release.queueUrl(url).receiptHandle(first.receiptHandle()).visibilityTimeout(0));
+        attach("Ship");
+
+        expect("queue=ShipNewsQueue&type=deleted&atLeast=" + orders.size());
+        assertThat(handler.bodies())
+                .map(body -> JsonMapper.shared().readTree(body).at("/Message").asString())
+                .isEqualTo(orders);
+        assertThat(handler.invocations())
+                .flatMap(FunctionEndpoint.Invocation::records)
+                .allSatisfy(record -> {
+                    assertThat(record.at("/attributes/MessageGroupId").asString())
+                            .isEqualTo("alice");
+                    assertThat(record.at("/attributes/SequenceNumber").asString())
+                            .isNotEmpty();
+                });
+    }
+
+    @Test
+    void aFunctionThatDoesNotAllowItsTopicGetsAWarningAndItsMessages() {
+        String template = """
+                Resources:
+                  Audit: {Type: AWS::Lambda::Function}
+                  News: {Type: AWS::SNS::Topic}
+                  All:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: !Ref News, Protocol: lambda, Endpoint: !GetAtt Audit.Arn}
+                """;
+        JsonNode account = ok(declare(template, Map.of()));
+        attach("Audit");
+
+        publish(account, "an order", "order");
+
+        assertThat(handler.awaitInvocations(1)).hasSize(1);
+        assertThat(account.at("/warnings"))
+                .singleElement()
+                .asString()
+                .contains("template.yaml:4:", "topic News", "function Audit", "AWS::Lambda::Permission");
+        assertThat(ok(declare(template + """
+                          Allow:
+                            Type: AWS::Lambda::Permission
+                            Properties:
+                              Action: lambda:InvokeFunction
+                              FunctionName: !Ref Audit
+                              Principal: sns.amazonaws.com
+                              SourceArn: !Ref News
+                        """, Map.of())).at("/warnings")).isEmpty();
+    }
+
+    @Test
+    void onlyATemplateGetsAWarningForFifoQueueFalse() {
+        String template = """
+                Parameters: {Fifo: {Type: String}}
+                Resources: {Orders: {Type: AWS::SQS::Queue, Properties: {FifoQueue: !Ref Fifo}}}
+                """;
+
+        assertThat(ok(declare(template, Map.of("Fifo", "false"))).at("/warnings"))
+                .singleElement()
+                .asString()
+                .contains("template.yaml:2:", "Unknown Attribute FifoQueue", "AWS::NoValue");
+        assertThat(tools.receive("Orders")).isEmpty();
+        assertThat(ok(declare("sqs: {queues: [{name: own, FifoQueue: false}]}", Map.of()))
+                        .at("/warnings"))
+                .isEmpty();
+    }
+
+    @Test
+    void aParameterSuppliesTheDestinationThatSamGenerates() {
+        String template = """
+                Resources:
+                  Work:
+                    Type: AWS::Serverless::Function
+                    Properties: {EventInvokeConfig: {DestinationConfig: {OnFailure: {Type: SNS}}}}
+                  Alert:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {Failure: {Type: SNS, Properties: {Topic: !Ref Work.DestinationTopic}}}}
+                """;
+        assertThat(declare(template, Map.of()).toString()).contains("status=400", "Set Work.DestinationTopic");
+
+        String topic = "arn:aws:sns:us-east-1:" + tools.number + ":failures";
+        ok(declare(template, Map.of("Work.DestinationTopic", topic)));
+        attach("Alert");
+        sns.publish(message -> message.topicArn(topic).message("a failure"));
+
+        assertThat(handler.awaitInvocations(1).get(0).event()).contains("a failure");
+    }
+
     /** The files are the output of aws-cdk-lib 2.278 and of Serverless 3.40, for small applications of our own. */
     @ParameterizedTest
     @CsvSource({"cdk.template.json, Orders, Billing", "serverless.template.json, OrdersQueue, BillingLambdaFunction"})
     void generatedTemplatesLoadUnchanged(String file, String queue, String function) throws IOException {
         JsonNode account = load(new ClassPathResource("templates/" + file).getContentAsString(StandardCharsets.UTF_8));
+        assertThat(account.at("/warnings").toString()).doesNotContain("AWS::Lambda::Permission", "FifoQueue");
         attach(function);
 
         publish(account, "an order", "order");

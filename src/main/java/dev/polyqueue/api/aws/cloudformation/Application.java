@@ -84,6 +84,10 @@ final class Application {
         return translation;
     }
 
+    List<Resource> resources() {
+        return templates.stream().flatMap(each -> each.resources().stream()).toList();
+    }
+
     List<Resource> ofType(String... types) {
         return templates.stream().flatMap(each -> each.ofType(types).stream()).toList();
     }

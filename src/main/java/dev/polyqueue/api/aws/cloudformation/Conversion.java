@@ -53,9 +53,9 @@ record Conversion(Application application, Exports exports, Findings findings) {
         parts.stream()
                 .filter(part -> !(part instanceof Part.Policy policy && policy.document() == null))
                 .forEach(part -> loaded.add(part.source()));
-        for (Resource nested : application.ofType("AWS::CloudFormation::Stack", "AWS::Serverless::Application")) {
-            if (otherStacks.checkNestedStack(nested, templates)) {
-                loaded.add(nested);
+        for (Resource resource : application.resources()) {
+            if (resource.isNestedStack() && otherStacks.checkNestedStack(resource, templates)) {
+                loaded.add(resource);
             }
         }
         warnOfUnknownKeys(file, givenKeys);
@@ -63,6 +63,7 @@ record Conversion(Application application, Exports exports, Findings findings) {
             findings.warn(macro.location(), "skipping " + macro.id() + ", which has no plain Type");
         }
         templates.forEach(template -> new SourceScanner(template, created).warn(findings));
+        new InvokePermissions(application, exports, functions.byName()).warn(parts, loaded, findings);
         return new Converted(
                 queueFile, resources, summary(file, contents(created, parts), loaded), findings.warnings());
     }
@@ -95,8 +96,7 @@ record Conversion(Application application, Exports exports, Findings findings) {
 
     private String summary(Location file, String contents, Set<Resource> loaded) {
         String files = application.templates().stream().map(Template::file).collect(Collectors.joining(", "));
-        String skipped = application.templates().stream()
-                .flatMap(template -> template.resources().stream())
+        String skipped = application.resources().stream()
                 .filter(resource -> !loaded.contains(resource))
                 .collect(Collectors.groupingBy(Resource::type, TreeMap::new, Collectors.counting()))
                 .entrySet()

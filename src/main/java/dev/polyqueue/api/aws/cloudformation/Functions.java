@@ -85,10 +85,13 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
                 && !mapping.resolver(Mode.GUESSES).optionalText(source).contains(":sqs:");
     }
 
-    /** Reads a name or an ARN, with or without a version or alias. */
     static Key keyOf(Resource owner, Value function) {
-        String qualified = owner.exact().text(function).replaceFirst("^.*?:function:", "");
-        return new Key(Kind.FUNCTION, qualified.split(":", 2)[0]);
+        return new Key(Kind.FUNCTION, nameIn(owner.exact().text(function)));
+    }
+
+    /** Reads a name or an ARN, with or without a version or alias. */
+    static String nameIn(String function) {
+        return function.replaceFirst("^.*?:function:", "").split(":", 2)[0];
     }
 
     /** A function that a queue or topic invokes, if a template has it. Creating others would only slow tests down. */

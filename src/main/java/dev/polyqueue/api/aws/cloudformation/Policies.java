@@ -56,11 +56,11 @@ record Policies(Set<Key> created, Findings findings) {
     private static List<Target> destinations(Template template, Resource connector) {
         Resource topic = template.resource(Value.text(connector.at("Properties", "Source", "Id")));
         Value destination = connector.property("Destination");
-        if (topic == null || !topic.type().equals(Resource.TOPIC) || destination == null) {
+        if (topic == null || !topic.type().equals(Resource.TOPIC)) {
             return List.of();
         }
         List<Target> targets = new ArrayList<>();
-        for (Value each : destination instanceof Value.Items list ? list.values() : List.of(destination)) {
+        for (Value each : Value.oneOrMore(destination)) {
             Resource queue = template.resource(Value.text(each.at("Id")));
             if (queue != null && queue.type().equals(Resource.QUEUE)) {
                 Object policy = SamTransform.policy(Map.of("Ref", topic.id()), SamTransform.arnOf(queue.id()));

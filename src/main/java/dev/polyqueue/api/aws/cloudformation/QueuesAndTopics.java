@@ -49,7 +49,15 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
     private List<Part> queue(Resource queue) {
         boolean isFifo = queue.name().endsWith(".fifo");
         List<Part> parts = new ArrayList<>(otherStacks.deadLetterQueue(queue, isFifo));
-        parts.add(declare(queue, Kind.QUEUE, QUEUE_PROPERTIES));
+        Part.Declared declared = declare(queue, Kind.QUEUE, QUEUE_PROPERTIES);
+        parts.add(declared);
+        if (!queue.isDerived()
+                && Value.text(declared.settings().at("FifoQueue")).equalsIgnoreCase("false")) {
+            findings.warn( // aws/aws-cdk#8550
+                    queue.required("FifoQueue").location(),
+                    queue.id() + " has FifoQueue: false, for which CloudFormation reportedly fails with \"Unknown"
+                            + " Attribute FifoQueue\". Leave it out, or use AWS::NoValue");
+        }
         return parts;
     }
 
@@ -62,7 +70,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
         return parts;
     }
 
-    private Part declare(Resource resource, Kind kind, List<String> valid) {
+    private Part.Declared declare(Resource resource, Kind kind, List<String> valid) {
         Map<String, Object> settings = properties.copy(resource, valid);
         settings.put("tags", properties.tags(resource));
         return new Part.Declared(new Key(kind, resource.name()), resource, Value.of(resource.location(), settings));

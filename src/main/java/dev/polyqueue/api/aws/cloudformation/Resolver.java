@@ -40,6 +40,9 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}]*+)}");
     private static final Pattern DYNAMIC_REFERENCE = Pattern.compile("\\{\\{resolve:([^{}]*+)}}");
 
+    /** The topic or queue that SAM generates for a function's {@code EventInvokeConfig}, or one of its attributes. */
+    private static final Pattern DESTINATION = Pattern.compile("(Destination(Topic|Queue))(?:\\.(.+))?");
+
     /** Evaluates every function in a value, and leaves out the members that have no value. */
     @Nullable
     Value resolve(@Nullable Value value) {
@@ -373,6 +376,13 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         }
         if (resource == null || !resource.hasName()) {
             return standIn(path, resource, attribute, at);
+        }
+        Matcher destination = DESTINATION.matcher(attribute);
+        if (resource.type().equals(Resource.SAM_FUNCTION) && destination.matches()) {
+            String type = destination.group(2).equals("Topic") ? Resource.TOPIC : Resource.QUEUE;
+            Resource generated = new Resource(
+                    template, resource.id() + destination.group(1), type, at, Value.of(at, Map.of()), true);
+            return standIn(path, generated, Objects.requireNonNullElse(destination.group(3), "Ref"), at);
         }
         if (!resource.exists()) {
             throw invalid(at, resource.id() + " does not exist, because its condition is false");

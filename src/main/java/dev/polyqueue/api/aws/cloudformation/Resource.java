@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the logical ID
  * @param body has {@code Properties}, {@code Condition} and the other resource attributes, all unresolved
+ * @param isDerived whether the template's author did not write it
  */
-record Resource(Template template, String id, String type, Location location, Value body) {
+record Resource(Template template, String id, String type, Location location, Value body, boolean isDerived) {
 
     static final String QUEUE = "AWS::SQS::Queue";
     static final String QUEUE_POLICY = "AWS::SQS::QueuePolicy";
@@ -26,6 +27,14 @@ record Resource(Template template, String id, String type, Location location, Va
 
     /** Stands for the type of a loop, an included file or a module, which can become any resources. */
     static final String MACRO = "macro";
+
+    Resource(Template template, String id, String type, Location location, Value body) {
+        this(template, id, type, location, body, false);
+    }
+
+    boolean isNestedStack() {
+        return type.equals("AWS::CloudFormation::Stack") || type.equals("AWS::Serverless::Application");
+    }
 
     boolean isFunction() {
         return type.equals(FUNCTION) || type.equals(SAM_FUNCTION);

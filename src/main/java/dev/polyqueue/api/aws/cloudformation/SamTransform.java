@@ -1,11 +1,13 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,7 @@ final class SamTransform {
         if (hasQueue) {
             Map<String, Object> options = new LinkedHashMap<>(Value.members(viaQueue));
             if (!(viaQueue instanceof Value.Entries)) {
-                add(id + "Queue", Resource.QUEUE, event, Map.of());
+                add(id + "Queue", Resource.QUEUE, event, queueFor(event.at("Properties", "Topic")));
             }
             endpoint = options.getOrDefault("QueueArn", arnOf(id + "Queue"));
             Object url = options.getOrDefault("QueueUrl", Map.of("Ref", id + "Queue"));
@@ -81,6 +83,25 @@ final class SamTransform {
         }
         properties.putAll(Map.of("TopicArn", topic, "Protocol", hasQueue ? "sqs" : "lambda", "Endpoint", endpoint));
         add(id, Resource.SUBSCRIPTION, event, properties);
+    }
+
+    /** SAM copies {@code FifoTopic} to the new queue, but only if the event refers directly to a declared topic. */
+    private Map<String, Object> queueFor(@Nullable Value topicArn) {
+        Value topic = parent.template().at("Resources", logicalIdIn(topicArn));
+        Value fifo = topic != null && Value.text(topic.at("Type")).equals(Resource.TOPIC)
+                ? topic.at("Properties", "FifoTopic")
+                : null;
+        return fifo == null ? Map.of() : Map.of("FifoQueue", fifo);
+    }
+
+    /** What a {@code Ref} or {@code Fn::GetAtt} refers to; empty for any other value. */
+    private static String logicalIdIn(@Nullable Value value) {
+        String function = value == null ? null : Resolver.functionOf(value);
+        if (value == null || !"Ref".equals(function) && !"Fn::GetAtt".equals(function)) {
+            return "";
+        }
+        List<Value> path = Value.oneOrMore(Resolver.argumentOf(value));
+        return path.isEmpty() ? "" : StringUtils.substringBefore(Value.text(path.get(0)), '.');
     }
 
     static Map<String, String> arnOf(String id) {
@@ -107,6 +128,7 @@ final class SamTransform {
         if (condition != null) {
             body.put("Condition", condition);
         }
-        derived.add(new Resource(parent.template(), id, type, origin.location(), Value.of(origin.location(), body)));
+        Location at = origin.location();
+        derived.add(new Resource(parent.template(), id, type, at, Value.of(at, body), true));
     }
 }

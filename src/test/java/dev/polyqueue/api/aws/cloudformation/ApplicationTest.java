@@ -67,6 +67,50 @@ class ApplicationTest {
         return "Resources: {Q: {Type: AWS::SQS::Queue, Properties: {" + properties + "}}}\n";
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !ImportValue news                 | !ImportValue audit | !ImportValue news                 | false
+            !ImportValue news                 | audit              | 'arn:aws:sns:us-east-1:1:real'    | false
+            'arn:aws:sns:us-east-1:1:real'    | audit              | !ImportValue other                | false
+            !ImportValue news                 | other              | !ImportValue news                 | true
+            """)
+    void aPermissionCanBeInAnotherStackAndAStandInMayBeAnyTopic(
+            String topic, String function, String source, boolean warns) {
+        String subscribing = """
+                Resources:
+                  F: {Type: AWS::Lambda::Function, Properties: {FunctionName: audit}}
+                  S: {Type: AWS::SNS::Subscription, Properties: {TopicArn: %s, Protocol: lambda, Endpoint: !GetAtt F.Arn}}
+                  O: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !ImportValue other, Protocol: email}}
+                Outputs: {Arn: {Value: !GetAtt F.Arn, Export: {Name: audit}}}
+                """.formatted(topic);
+        String permitting = """
+                Resources:
+                  P: {Type: AWS::Lambda::Permission, Properties: {FunctionName: %s, SourceArn: %s}}
+                """.formatted(function, source);
+
+        assertThat(load(permitting, subscribing).warnings())
+                .filteredOn(line -> line.contains("AWS::Lambda::Permission"))
+                .hasSize(warns ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TemplateURL: s1/template.yaml                      | true
+            TemplateURL: s1/template.yaml, Parameters: {A: b}  | false
+            """)
+    void aGivenNestedStackMightGrantAPermissionThroughItsParameters(String nested, boolean warns) {
+        String parent = """
+                Resources:
+                  F: {Type: AWS::Lambda::Function}
+                  T: {Type: AWS::SNS::Topic, Properties: {Subscription: [{Protocol: lambda, Endpoint: !GetAtt F.Arn}]}}
+                  Child: {Type: AWS::CloudFormation::Stack, Properties: {%s}}
+                """.formatted(nested);
+
+        assertThat(load(parent, queue("")).warnings())
+                .hasSize(warns ? 1 : 0)
+                .allMatch(line -> line.startsWith("s0/template.yaml:3:") && line.contains("AWS::Lambda::Permission"));
+    }
+
     @Test
     void exportsServeImportsInAnyOrder() {
         String importing = CONSUMING.formatted("!ImportValue orders-arn");

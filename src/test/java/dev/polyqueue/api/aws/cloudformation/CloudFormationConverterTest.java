@@ -52,6 +52,20 @@ class CloudFormationConverterTest {
               Loop: !Not [!Condition Loop]
             """;
 
+    /** Its line 2 subscribes the function to the topic. Further resources can be appended. */
+    private static final String SUBSCRIBED = """
+            Resources:
+              S: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref T, Protocol: lambda, Endpoint: !GetAtt F.Arn}}
+              T: {Type: AWS::SNS::Topic, Properties: {TopicName: news}}
+              F: {Type: AWS::Lambda::Function, Properties: {FunctionName: audit}}
+              OtherTopic: {Type: AWS::SNS::Topic}
+              OtherFunction: {Type: AWS::Lambda::Function}
+              Live: {Type: AWS::Lambda::Alias, Properties: {FunctionName: !Ref F}}
+              Rule: {Type: AWS::Events::Rule}
+            """;
+
+    private static final String NOT_ALLOWED = "on AWS, the topic news could not invoke the function audit";
+
     private final MockEnvironment settings = new MockEnvironment();
     private final Problems problems = new Problems();
 
@@ -293,6 +307,190 @@ class CloudFormationConverterTest {
                 .asString()
                 .startsWith("t.yaml:3:")
                 .contains(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !Ref T                                   | true                             | FEQueue.fifo
+            {Ref: T}                                 | 'true'                           | FEQueue.fifo
+            !GetAtt T.TopicArn                       | !Ref Fifo                        | FEQueue.fifo
+            {'Fn::GetAtt': [T, TopicArn]}            | !If [Always, true, false]        | FEQueue.fifo
+            !Ref T                                   | false                            | FEQueue
+            !Ref T                                   | !If [Always, false, true]        | FEQueue
+            !Ref T                                   | !Ref 'AWS::NoValue'              | FEQueue
+            !Sub '${T}'                              | true                             | FEQueue
+            !If [Always, !Ref T, !Ref T]             | true                             | FEQueue
+            !Ref Arn                                 | true                             | FEQueue
+            """)
+    void samsQueueIsFifoOnlyIfTheEventRefersToAFifoTopic(String topic, String fifo, String name) {
+        Converted converted = load("""
+                Parameters:
+                  Fifo: {Type: String, Default: true}
+                  Arn: {Type: String, Default: 'arn:aws:sns:us-east-1:111122223333:T.fifo'}
+                Conditions: {Always: !Equals [a, a]}
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {E: {Type: SNS, Properties: {Topic: %s, SqsSubscription: true}}}}
+                  T: {Type: AWS::SNS::Topic, Properties: {FifoTopic: %s}}
+                """.formatted(topic, fifo));
+
+        assertThat(firstQueue(converted)).isEqualTo(name);
+        assertThat(converted.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a, FifoQueue: false                                      | true
+            a, FifoQueue: 'False'                                    | true
+            a, FifoQueue: !If [IsProd, true, false]                  | true
+            a, FifoQueue: !If [IsProd, true, !Ref 'AWS::NoValue']    | false
+            a.fifo, FifoQueue: !Ref Flag                             | false
+            """)
+    void aQueueThatSaysItIsNotFifoGetsAWarning(String properties, boolean warns) {
+        assertThat(load(NAMED.formatted(properties)).warnings())
+                .hasSize(warns ? 1 : 0)
+                .allMatch(line -> line.startsWith("t.yaml:2:") && line.contains("Unknown Attribute FifoQueue"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Serverless | !Ref F.DestinationTopic                    | Set F.DestinationTopic in
+            Serverless | !Sub '${F.DestinationQueue}'               | Set F.DestinationQueue in
+            Serverless | !GetAtt [F.DestinationQueue, Arn]          | Set F.DestinationQueue.Arn in
+            Serverless | !Ref F.DestinationTopics                   | has no attribute DestinationTopics
+            Lambda     | !Ref F.DestinationTopic                    | has no attribute DestinationTopic
+            """)
+    void onlyASamFunctionHasDestinations(String service, String expression, String text) {
+        convert(queues(1, expression) + "\n  F: {Type: AWS::" + service + "::Function}", Map.of());
+
+        assertThat(problems.lines()).singleElement().asString().contains(text);
+    }
+
+    @Test
+    void aDestinationGetsAStandInInAnEnvironment() {
+        assertThat(load(functions(1, "{Variables: {A: !Ref F0.DestinationTopic}}"))
+                        .resources()
+                        .get(0)
+                        .environment())
+                .isEqualTo(Map.of("A", "F0DestinationTopic"));
+    }
+
+    private void assertWarnsOfThePermission(String template, boolean warns) {
+        String conditions = "\nConditions: {Never: !Equals [a, b], Unknown: !Equals [!ImportValue a, b]}";
+        assertThat(load(template + conditions).warnings())
+                .filteredOn(line -> line.contains("AWS::Lambda::Permission"))
+                .hasSize(warns ? 1 : 0)
+                .allMatch(line -> line.startsWith("t.yaml:2:") && line.contains(NOT_ALLOWED));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !Ref F                       | sns.amazonaws.com             | !Ref T                               | false
+            !GetAtt F.Arn                | sns.amazonaws.com             | !Ref 'AWS::NoValue'                  | false
+            audit                        | '*'                           | 'arn:aws:sns:eu-west-1:1:news'       | false
+            '111122223333:function:audit' | sns.ap-east-1.amazonaws.com  | !GetAtt T.TopicArn                   | false
+            !Ref Live                    | !Sub 'sns.${AWS::URLSuffix}'  | 'arn:aws:sns:*:*:stack-*'            | false
+            !Sub '${F}:live'             | sns.amazonaws.com             | '*'                                  | false
+            !ImportValue f               | sns.amazonaws.com             | !Ref T                               | false
+            !Ref F                       | !ImportValue p                | !Ref T                               | false
+            !Ref F                       | sns.amazonaws.com             | '{{resolve:ssm:/topic}}'             | false
+            !Ref OtherFunction           | sns.amazonaws.com             | !Ref T                               | true
+            audit-2                      | sns.amazonaws.com             | !ImportValue t                       | true
+            !Ref F                       | events.amazonaws.com          | !GetAtt Rule.Arn                     | true
+            !Ref F                       | sns.amazonaws.com             | !Ref OtherTopic                      | true
+            !ImportValue f               | sns.amazonaws.com             | 'arn:aws:sns:us-east-1:1:news-2'     | true
+            """)
+    void aPermissionMustFitTheFunctionTheServiceAndTheTopic(
+            String function, String principal, String source, boolean warns) {
+        assertWarnsOfThePermission(SUBSCRIBED + """
+                  P:
+                    Type: AWS::Lambda::Permission
+                    Properties: {Action: 'lambda:InvokeFunction', FunctionName: %s, Principal: %s, SourceArn: %s}
+                """.formatted(function, principal, source), warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Type: AWS::Lambda::Permission, Properties: {Action: 'lambda:*'}                            | false
+            Type: AWS::Lambda::Permission, Properties: {Action: 'lambda:invokeFunction'}               | false
+            Type: AWS::Lambda::Permission, Properties: {Action: 'lambda:InvokeFunctionUrl'}            | true
+            Type: AWS::Lambda::Permission, Properties: {'Fn::Transform': {Name: 'AWS::Include'}}       | false
+            Type: AWS::Lambda::Permission, Condition: Unknown                                          | false
+            Type: AWS::Lambda::Permission, Condition: Never                                            | true
+            Type: AWS::Lambda::ResourcePolicy                                                          | false
+            Type: AWS::CloudFormation::Stack                                                           | false
+            Type: AWS::CloudFormation::Stack, Condition: Never                                         | true
+            Type: AWS::Serverless::Application                                                         | false
+            Type: AWS::CloudFormation::CustomResource                                                  | false
+            Type: Custom::Grant                                                                        | false
+            Type: Shop::Lambda::Grant::MODULE                                                          | false
+            'Fn::Transform': {Name: 'AWS::Include'}                                                    | false
+            Type: AWS::IAM::Role                                                                       | true
+            """)
+    void whateverMightGrantThePermissionPreventsTheWarning(String resource, boolean warns) {
+        assertWarnsOfThePermission(SUBSCRIBED + "  R: {" + resource + "}", warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Transform: [AWS::LanguageExtensions, AWS::Serverless-2016-10-31] | true
+            Transform: [AWS::Serverless-2016-10-31, AddPermissions]          | false
+            Transform: {Name: 'AWS::Include'}                                | false
+            'Fn::Transform': {Name: 'AWS::Include'}                          | false
+            """)
+    void aMacroMightGrantThePermission(String transform, boolean warns) {
+        assertWarnsOfThePermission(SUBSCRIBED + transform, warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {Id: T}                                         | {Id: F}                                          | false
+            {Id: T}                                         | [{Id: OtherFunction}, {Id: F, Qualifier: live}]  | false
+            {Type: AWS::SNS::Topic, Arn: !Ref T}            | {Type: AWS::Lambda::Function, Arn: !Ref Live}    | false
+            {Type: AWS::SNS::Topic, Arn: !ImportValue t}    | {Id: F}                                          | false
+            {Id: T}                                         | !ImportValue unknown                             | false
+            {Id: T}                                         | {Id: OtherFunction}                              | true
+            {Id: OtherTopic}                                | {Id: F}                                          | true
+            {Id: Rule}                                      | {Id: F}                                          | true
+            {Type: AWS::Events::Rule, Arn: !ImportValue r}  | {Id: F}                                          | true
+            {Id: F}                                         | {Id: T}                                          | true
+            """)
+    void aConnectorFromTheTopicToTheFunctionGrantsThePermission(String source, String destination, boolean warns) {
+        String connector = "  C: {Type: AWS::Serverless::Connector, Properties: {Source: %s, Destination: %s}}";
+
+        assertWarnsOfThePermission(SUBSCRIBED + connector.formatted(source, destination), warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            news}         | news}, Connectors: {C: {Properties: {Destination: {Id: F}}}}                  | false
+            !GetAtt F.Arn | !Ref Live                                                                     | true
+            !GetAtt F.Arn | 'arn:aws:lambda:us-east-1:111122223333:function:audit:live'                   | true
+            !GetAtt F.Arn | 'arn:aws:lambda:us-east-1:111122223333:function:undeclared'                   | false
+            !GetAtt F.Arn | 'arn:aws:lambda:us-east-1:444455556666:function:audit'                        | false
+            S: {          | S: {Condition: Never,                                                         | false
+            """)
+    void onlyASubscriptionOfADeclaredFunctionIsChecked(String part, String replacement, boolean warns) {
+        assertWarnsOfThePermission(SUBSCRIBED.replace(part, replacement + " "), warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Topic: !Ref T, false", "Topic: !Ref OtherTopic, true", "'Topic: !Ref T, SqsSubscription: true', true"})
+    void anSnsEventAllowsOnlyItsOwnTopic(String event, boolean warns) {
+        assertWarnsOfThePermission(
+                SUBSCRIBED.replace(
+                        "Lambda::Function, Properties: {",
+                        "Serverless::Function, Properties: {Events: {E: {Type: SNS, Properties: {" + event + "}}}, "),
+                warns);
+    }
+
+    @Test
+    void aPermissionThatExpandsToTooMuchDataDoesNotKeepATemplateFromLoading() {
+        String name = "!Join [" + "x".repeat(100_000) + ", [" + "a,".repeat(20) + "a]]";
+
+        assertWarnsOfThePermission(
+                SUBSCRIBED + "  P: {Type: AWS::Lambda::Permission, Properties: {FunctionName: " + name + "}}", false);
     }
 
     @Test
