@@ -34,7 +34,7 @@ final class CountedWait {
     private final IdleAccountWaiter idleWaiter;
     private final History history;
     private final RequestJournal journal;
-    private final MappingInspector mappingInspector;
+    private final WrongAccountDetector wrongAccount;
     private final UnfinishedWork work;
     private final MessageDescriber describer;
     private final DatabaseBulkhead database;
@@ -44,7 +44,7 @@ final class CountedWait {
             IdleAccountWaiter idleWaiter,
             History history,
             RequestJournal journal,
-            MappingInspector mappingInspector,
+            WrongAccountDetector wrongAccount,
             UnfinishedWork work,
             MessageDescriber describer,
             DatabaseBulkhead database) {
@@ -52,7 +52,7 @@ final class CountedWait {
         this.idleWaiter = idleWaiter;
         this.history = history;
         this.journal = journal;
-        this.mappingInspector = mappingInspector;
+        this.wrongAccount = wrongAccount;
         this.work = work;
         this.describer = describer;
         this.database = database;
@@ -134,29 +134,19 @@ final class CountedWait {
                 return findUnfinishedWork();
             }
             // Read before settling: a consumer that starts at the end of it still needs time for its messages.
-            boolean wasPolled = isPolled();
+            boolean wasPolled = wrongAccount.isPolled(accounts);
             Outcome outcome = settle();
             return wasPolled || hasNothingToPoll() ? objectionAfter(outcome) : awaitConsumer();
         }
 
-        /** Only the history knows of a mapping that has been removed. */
-        private boolean isPolled() {
-            return journal.hasReceived(accounts)
-                    || !mappingInspector.in(accounts).isEmpty()
-                    || hasEvent(EventType.RECEIVED);
-        }
-
         /** In an account that no client has used, the application may not even have started. */
         private boolean hasNothingToPoll() {
-            return journal.isUsed(accounts) && !hasEvent(EventType.SENT);
-        }
-
-        private boolean hasEvent(EventType type) {
-            return history.sinceReset(accounts).stream().anyMatch(event -> event.type() == type);
+            return journal.isUsed(accounts)
+                    && history.sinceReset(accounts).stream().noneMatch(event -> event.type() == EventType.SENT);
         }
 
         private Optional<Objection> awaitConsumer() {
-            return waiter.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
+            return waiter.until(accounts, expected.patience(), () -> wrongAccount.isPolled(accounts) || hasFailed())
                     ? findUnfinishedWork()
                     : Optional.of(Objection.notPolled(accounts, expected.patience(), pending(), describer));
         }

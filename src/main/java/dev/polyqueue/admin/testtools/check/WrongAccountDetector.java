@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools.check;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
@@ -30,6 +31,10 @@ final class WrongAccountDetector {
     private static final String REMEDY =
             "Give the application the test's credentials, or have the test use the default account.";
 
+    private static final String SHARED_SERVER_REMEDY = REMEDY
+            + " Beware that tests empty all of that account's queues. If another program is using it, stop that"
+            + " program or give the tests their own server.";
+
     private final RequestJournal journal;
     private final MappingInspector mappingInspector;
     private final QueueService queues;
@@ -40,6 +45,8 @@ final class WrongAccountDetector {
 
     /** Whether all requests come from one test run. On a shared server, a request may be unrelated to the test. */
     private final boolean isEphemeral;
+
+    private final String remedy;
 
     WrongAccountDetector(
             RequestJournal journal,
@@ -56,6 +63,7 @@ final class WrongAccountDetector {
         this.apis = apis;
         this.history = history;
         this.isEphemeral = settings.ephemeral();
+        this.remedy = isEphemeral ? REMEDY : SHARED_SERVER_REMEDY;
         this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
     }
 
@@ -71,12 +79,19 @@ final class WrongAccountDetector {
         }
     }
 
+    /** Whether a client or a trigger has polled in the accounts. Only the history knows of a removed trigger. */
+    boolean isPolled(Set<String> accounts) {
+        return journal.hasReceived(accounts)
+                || !mappingInspector.in(accounts).isEmpty()
+                || history.sinceReset(accounts).stream().anyMatch(event -> event.type() == EventType.RECEIVED);
+    }
+
     /**
      * Explains the evidence that the application uses another account; empty if there is none. May block on the
      * database.
      */
     Optional<String> evidence(Set<String> accounts) {
-        if (journal.hasReceived(accounts) || !mappingInspector.in(accounts).isEmpty()) {
+        if (isPolled(accounts)) {
             return Optional.empty();
         }
         Optional<String> other = defaultAccountInUse(accounts);
@@ -85,9 +100,8 @@ final class WrongAccountDetector {
                     .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral));
         }
         return Optional.of("The application seems to be using the default account " + other.get()
-                + ", where queues or topics with the same names are in use. No client has ever "
-                + (journal.isUsed(accounts) ? "received messages in " : "used ") + FailureTexts.accounts(accounts)
-                + ". " + REMEDY);
+                + ", where queues or topics with the same names are in use. "
+                + noClientHas(journal.isUsed(accounts) ? "received messages in" : "used", accounts) + " " + remedy);
     }
 
     /** Returns the {@link #evidence}, or else a weaker sign of the same problem. */
@@ -101,18 +115,26 @@ final class WrongAccountDetector {
 
     /** This is no evidence, because a producer may rightly send nothing. */
     private Optional<String> neverUsed(Set<String> accounts) {
-        return journal.isUsed(accounts) || !mappingInspector.in(accounts).isEmpty()
+        return journal.isUsed(accounts) || isPolled(accounts)
                 ? Optional.empty()
-                : Optional.of("No client has ever used " + FailureTexts.accounts(accounts)
-                        + ". The application may not have started, or it may be using a different endpoint or"
+                : Optional.of(noClientHas("used", accounts)
+                        + " The application may not have started, or it may be using a different endpoint or"
                         + " different credentials.");
+    }
+
+    /** Claims nothing about the time before a reset, when a trigger may have received messages. */
+    private String noClientHas(String verb, Set<String> accounts) {
+        String claim = verb + " " + FailureTexts.accounts(accounts);
+        return accounts.stream().anyMatch(account -> history.resetAt(account) > 0)
+                ? "No client has " + claim + " since the last reset."
+                : "No client has ever " + claim + ".";
     }
 
     /** A function gets its events whatever its credentials are, so only its own requests go astray. */
     private Optional<String> functionInDefaultAccount(Set<String> accounts) {
         return defaultAccountInUse(accounts)
                 .map(other -> "Queues or topics with the same names are being used in the default account " + other
-                        + ", possibly by a function. " + REMEDY);
+                        + ", possibly by a function. " + remedy);
     }
 
     /**
@@ -144,9 +166,9 @@ final class WrongAccountDetector {
                 || !journal.hasRefusedReceive(defaultAccounts, startOfTest(accounts))) {
             return Optional.empty();
         }
-        return Optional.of("No client has ever received messages in " + FailureTexts.accounts(accounts)
+        return Optional.of("No receive request has succeeded in " + FailureTexts.accounts(accounts)
                 + ", but a client is trying to receive in the default account. That client may be the application. "
-                + REMEDY);
+                + remedy);
     }
 
     private boolean hasMessages(Set<String> accounts) {
