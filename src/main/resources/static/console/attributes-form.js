@@ -19,7 +19,7 @@ const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
  * A form for the attributes of a queue, a consumer group or a subscription. Sends only those that were changed.
  *
  * - `format`: the attributes that it can have, from the schema
- * - `names`: those to show
+ * - `names`: those to show. A field that is hidden later keeps its value, but does not send it
  * - `values`: their present values, as texts; none for something new
  * - `suggested`: values for something new
  * - `siblings`: where dead-letter queues can be, if it can have one
@@ -44,7 +44,11 @@ export class AttributesForm extends Component {
   /** @type {AttributesFormState} */
   state = { values: { ...this.initial, ...this.props.suggested }, queues: [] };
 
-  async componentDidMount() {
+  componentDidMount() {
+    this.loadQueues();
+  }
+
+  async loadQueues() {
     const { api, account, region } = this.props.siblings ?? {};
     if (api === 'SQS' || api === 'MNS') {
       const { queues } = await get('/queues', { api, account, limit: 1000 });
@@ -58,7 +62,7 @@ export class AttributesForm extends Component {
 
   submit = () => {
     const { values } = this.state;
-    const changed = Object.keys(values).filter(
+    const changed = this.props.names.filter(
       (name) => JSON.stringify(values[name]) !== JSON.stringify(this.initial[name]),
     );
     return this.props.submit(
@@ -167,6 +171,7 @@ export class AttributesForm extends Component {
         placeholder: 'None',
         'aria-label': 'Dead-letter queue',
         autocomplete: 'off',
+        onFocus: () => this.loadQueues(), // a new queue's account or region may have changed
         onInput: set('name'),
       }),
       datalist(

@@ -99,7 +99,7 @@ export class NewQueueScreen extends Component {
         h(
           AttributesForm,
           {
-            key: `${api} ${fifo}`,
+            key: api,
             format,
             names,
             suggested: api === 'OCI' ? { compartmentId: 'any' } : {},

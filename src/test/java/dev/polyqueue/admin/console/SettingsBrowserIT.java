@@ -61,9 +61,7 @@ class SettingsBrowserIT {
 
         pages.seeText("1 min");
         pages.seeText("after 7 receives");
-        assertThat(client.sqs
-                        .getQueueAttributes(request -> request.queueUrl(queue).attributeNames(QueueAttributeName.ALL))
-                        .attributesAsStrings())
+        assertThat(attributesOf(queue))
                 .containsEntry("VisibilityTimeout", "60")
                 .hasEntrySatisfying(
                         "RedrivePolicy", policy -> assertThat(policy).contains("failed"));
@@ -112,7 +110,7 @@ class SettingsBrowserIT {
         String name = "switched-" + client.account;
         pages.open(showsAccount ? "new" : "new?account=" + client.account);
         pages.fill("Name", name);
-        pages.see(By.cssSelector("input[type=checkbox]")).click();
+        toggleFifo();
         pages.seeText(".fifo");
         pages.fill("Account", showsAccount ? client.account : "another");
         pages.fill("Region", "eu-west-1");
@@ -131,7 +129,7 @@ class SettingsBrowserIT {
     void aFifoQueueGetsItsNameSuffix() {
         pages.open("new");
         pages.fill("Name", "made");
-        pages.see(By.cssSelector("input[type=checkbox]")).click();
+        toggleFifo();
         pages.fill("Account", client.account);
         pages.picture("new");
         pages.press("Create");
@@ -141,5 +139,75 @@ class SettingsBrowserIT {
                 .singleElement()
                 .asString()
                 .endsWith("/made.fifo");
+    }
+
+    @Test
+    void valuesStayWhenFifoIsTickedAndUnticked() {
+        pages.open("new?account=" + client.account);
+        pages.fill("Name", "made");
+        pages.fill("Visibility timeout", "77");
+        pages.see(By.xpath("//summary[.='More']")).click();
+        pages.fill("Tag", "team");
+        toggleFifo();
+        assertThat(pages.field("Visibility timeout").getDomProperty("value")).isEqualTo("77");
+        pages.fill("Content-based deduplication", "true");
+        toggleFifo();
+        pages.seeNoText("Content-based deduplication");
+        toggleFifo();
+        assertThat(pages.field("Content-based deduplication").getDomProperty("value"))
+                .isEqualTo("true");
+        pages.picture("new-fifo");
+        pages.press("Create");
+        pages.seeText("No messages");
+
+        String queue = client.sqs
+                .getQueueUrl(request -> request.queueName("made.fifo"))
+                .queueUrl();
+        assertThat(attributesOf(queue))
+                .containsEntry("VisibilityTimeout", "77")
+                .containsEntry("ContentBasedDeduplication", "true");
+        assertThat(client.sqs.listQueueTags(request -> request.queueUrl(queue)).tags())
+                .containsOnlyKeys("team");
+    }
+
+    @Test
+    void aValueWhoseFieldIsHiddenIsNotSent() {
+        pages.open("new?account=" + client.account);
+        pages.fill("Name", "made");
+        toggleFifo();
+        pages.fill("Visibility timeout", "77");
+        pages.see(By.xpath("//summary[.='More']")).click();
+        pages.fill("FIFO throughput limit", "perMessageGroupId"); // invalid with the default deduplication scope
+        pages.press("Create");
+        pages.see(By.cssSelector(".refusal"));
+        toggleFifo();
+        pages.seeNoText("FIFO throughput limit");
+        pages.press("Create");
+        pages.seeText("No messages");
+
+        String queue =
+                client.sqs.getQueueUrl(request -> request.queueName("made")).queueUrl();
+        assertThat(attributesOf(queue)).containsEntry("VisibilityTimeout", "77");
+    }
+
+    @Test
+    void deadLetterQueuesAreSuggestedFromTheAccountThatWasTyped() {
+        client.createQueue("failed.fifo", Map.of(QueueAttributeName.FIFO_QUEUE, "true"));
+        pages.open("new");
+        pages.fill("Account", client.account);
+        toggleFifo();
+        pages.field("Dead-letter queue").click();
+
+        pages.browser.await().until(driver -> driver.findElement(By.cssSelector("#queues [value='failed.fifo']")));
+    }
+
+    private static void toggleFifo() {
+        pages.see(By.cssSelector("input[type=checkbox]")).click();
+    }
+
+    private Map<String, String> attributesOf(String queue) {
+        return client.sqs
+                .getQueueAttributes(request -> request.queueUrl(queue).attributeNames(QueueAttributeName.ALL))
+                .attributesAsStrings();
     }
 }
