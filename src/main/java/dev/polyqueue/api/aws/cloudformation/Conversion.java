@@ -58,12 +58,12 @@ record Conversion(Application application, Exports exports, Findings findings) {
                 loaded.add(resource);
             }
         }
+        new InvokePermissions(application, exports, functions.byName()).warn(parts, loaded, findings);
         warnOfUnknownKeys(file, givenKeys);
         for (Resource macro : application.ofType(Resource.MACRO)) {
             findings.warn(macro.location(), "skipping " + macro.id() + ", which has no plain Type");
         }
         templates.forEach(template -> new SourceScanner(template, created).warn(findings));
-        new InvokePermissions(application, exports, functions.byName()).warn(parts, loaded, findings);
         return new Converted(
                 queueFile, resources, summary(file, contents(created, parts), loaded), findings.warnings());
     }

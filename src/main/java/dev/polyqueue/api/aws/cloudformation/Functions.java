@@ -34,18 +34,13 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
     static Map<String, Resource> index(List<Resource> functions, Findings findings) {
         Map<String, Resource> byName = new HashMap<>();
         for (Resource function : functions) {
-            String name = name(function);
+            String name = function.nameOrId();
             Resource first = byName.put(name, function);
             if (first != null && function.mustExist() && first.mustExist()) {
                 findings.error(function.location(), "the name " + name + " is already used at " + first.location());
             }
         }
         return byName;
-    }
-
-    /** Never fails, because a test may not need this function. */
-    private static String name(Resource function) {
-        return attempt(function::name).orElseGet(function::uniqueId);
     }
 
     List<Part> trigger(Resource mapping, Set<Key> taken) {
@@ -114,6 +109,6 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
     static TemplateResource toResource(Resource function, UnaryOperator<String> translate) {
         String timeout = attempt(() -> Value.text(timeout(function))).orElse("");
         int seconds = timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : DEFAULT_TIMEOUT_SECONDS;
-        return new Variables(function, translate).toResource(function.id(), name(function), seconds);
+        return new Variables(function, translate).toResource(function.id(), function.nameOrId(), seconds);
     }
 }

@@ -3,7 +3,9 @@ package dev.polyqueue.api.aws.cloudformation;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +33,24 @@ final class InvokePermissions {
     private static final Pattern OPAQUE_TYPE = Pattern.compile("(?!AWS::).*|AWS::Lambda::Resource.*Policy"
             + "|AWS::CloudFormation::(CustomResource|StackSet)|AWS::ServiceCatalog::.*ProvisionedProduct");
 
+    private static final Set<String> GRANTING_TYPES =
+            Set.of(PERMISSION, SamTransform.CONNECTOR, Resource.SAM_FUNCTION, Resource.TOPIC);
+    private static final Pattern MACRO = Pattern.compile("(Fn::|!)(Transform|ForEach)");
+
+    /** Lambda also accepts partial ARNs that look like a name with an alias. */
+    private static final Pattern AMBIGUOUS_FUNCTION = Pattern.compile("function:|[0-9]{12}:(?!function:)");
+
     private static final Pattern OTHER_SERVICE = Pattern.compile("(?!sns\\.)[a-z0-9.-]+\\.amazon(aws)?\\.com(\\.cn)?");
     private static final Pattern OTHER_ACTION = Pattern.compile("(?i)lambda:(?!InvokeFunction$)[a-z]+");
 
     private final Application application;
     private final Exports exports;
     private final Map<String, Resource> functions;
+
+    private final Set<String> declaredNames = new HashSet<>();
+
+    /** A name is only a guess if it comes from a logical ID or from the stack's name. */
+    private final Set<String> wordsInGuessedNames = new HashSet<>();
 
     /** The topics that may invoke each function. */
     private final Map<String, Set<String>> allowed = new HashMap<>();
@@ -54,6 +69,7 @@ final class InvokePermissions {
                 .toList();
         try {
             if (!subscriptions.isEmpty() && application.templates().stream().noneMatch(it -> isOpaque(it, loaded))) {
+                readNames();
                 readPermissions(subscriptions);
                 subscriptions.forEach(subscription -> check(subscription, findings));
             }
@@ -71,9 +87,28 @@ final class InvokePermissions {
     }
 
     private static boolean isOpaque(Resource resource, Set<Resource> loaded) {
-        return resource.isNestedStack() // which does not get the values that its parent passes to it
-                ? !loaded.contains(resource) || resource.at("Properties", "Parameters") != null
+        if (resource.isNestedStack()) { // even if it was given, it does not get the values that its parent passes
+            return !loaded.contains(resource) || resource.at("Properties", "Parameters") != null;
+        }
+        return GRANTING_TYPES.contains(resource.type())
+                ? hasMacro(resource.body())
                 : OPAQUE_TYPE.matcher(resource.type()).matches();
+    }
+
+    private static boolean hasMacro(Value value) {
+        return value instanceof Value.Entries mapping
+                && mapping.entries().stream()
+                        .anyMatch(entry -> MACRO.matcher(entry.key()).lookingAt() || hasMacro(entry.value()));
+    }
+
+    private void readNames() {
+        for (Resource resource : application.ofType(Resource.TOPIC, Resource.FUNCTION, Resource.SAM_FUNCTION)) {
+            String name = resource.nameOrId();
+            declaredNames.add(name);
+            if (name.equals(resource.uniqueId()) || hasStackName(resource, name)) {
+                wordsInGuessedNames.addAll(words(name));
+            }
+        }
     }
 
     private void readPermissions(List<Part.Child> subscriptions) {
@@ -83,7 +118,7 @@ final class InvokePermissions {
                 .forEach(this::readConnector);
         for (Part.Child subscription : subscriptions) {
             if (subscription.source().isDerived()) { // SAM adds a permission for each SNS event
-                allow(functionName(endpoint(subscription)), subscription.key().name());
+                allow(Functions.nameIn(endpoint(subscription)), topicOf(subscription));
             }
         }
     }
@@ -91,32 +126,32 @@ final class InvokePermissions {
     private void readPermission(Resource permission) {
         if (!OTHER_SERVICE.matcher(property(permission, "Principal")).matches()
                 && !OTHER_ACTION.matcher(property(permission, "Action")).matches()) {
-            allow(functionName(property(permission, "FunctionName")), topicName(property(permission, "SourceArn")));
+            allow(
+                    functionName(permission, property(permission, "FunctionName")),
+                    topicName(permission, property(permission, "SourceArn")));
         }
     }
 
     private void readConnector(Resource connector) {
         Value source = connector.at("Properties", "Source");
-        if (source != null) {
-            Resource declared = connector.template().resource(Value.text(source.at("Id")));
-            String type = declared != null ? declared.type() : Value.text(source.at("Type"));
-            if (!type.isEmpty() && !type.equals(Resource.TOPIC)) {
-                return;
+        if (source != null && mayHaveType(connector, source, Resource.TOPIC)) {
+            String topic = topicName(connector, address(connector, source));
+            for (Value destination : Value.oneOrMore(connector.at("Properties", "Destination"))) {
+                if (mayHaveType(connector, destination, Resource.FUNCTION, Resource.SAM_FUNCTION)) {
+                    allow(functionName(connector, address(connector, destination)), topic);
+                }
             }
-        }
-        String topic = topicName(address(connector, source));
-        List<Value> destinations = Value.oneOrMore(connector.at("Properties", "Destination"));
-        destinations.forEach(destination -> allow(functionName(address(connector, destination)), topic));
-        if (destinations.isEmpty()) {
-            allow(ANY, topic);
         }
     }
 
-    /** A connector's source or destination has either a logical ID or an ARN. */
-    private static String address(Resource connector, @Nullable Value end) {
-        if (end == null) {
-            return ANY;
-        }
+    /** @param end a connector's source or destination, which has either a logical ID, or a type and an ARN */
+    private static boolean mayHaveType(Resource connector, Value end, String... types) {
+        Resource declared = connector.template().resource(Value.text(end.at("Id")));
+        String type = declared != null ? declared.type() : Value.text(end.at("Type"));
+        return type.isEmpty() || List.of(types).contains(type);
+    }
+
+    private static String address(Resource connector, Value end) {
         Value id = end.at("Id");
         return text(connector, () -> id == null ? end.at("Arn") : Value.of(id.location(), Map.of("Ref", id)));
     }
@@ -129,16 +164,35 @@ final class InvokePermissions {
         return attempt(() -> owner.exact().optionalText(value.get())).orElse(ANY);
     }
 
-    private static String functionName(String nameOrArn) {
-        return nameOrArn.contains("*") ? ANY : Functions.nameIn(nameOrArn);
+    private String functionName(Resource owner, String nameOrArn) {
+        return AMBIGUOUS_FUNCTION.matcher(nameOrArn).lookingAt() ? ANY : certain(owner, Functions.nameIn(nameOrArn));
     }
 
-    /** A pattern may match the name that AWS generates, and a stand-in's real name is unknown. */
-    private String topicName(String arn) {
-        return Arn.parse(arn)
-                .map(Arn::resource)
-                .filter(name -> !name.contains("*") && !name.contains("?") && !exports.isInvented(name))
-                .orElse(ANY);
+    private String topicName(Resource owner, String arn) {
+        return Arn.parse(arn).map(topic -> certain(owner, topic.resource())).orElse(ANY);
+    }
+
+    private String topicOf(Part.Child subscription) {
+        return certain(subscription.source(), subscription.key().name());
+    }
+
+    /** Returns {@link #ANY} if a name may mean something on AWS that has another name here. */
+    private String certain(Resource owner, String name) {
+        boolean isUncertain = name.contains("*")
+                || name.contains("?")
+                || exports.isInvented(name)
+                || hasStackName(owner, name)
+                || !Collections.disjoint(wordsInGuessedNames, words(name));
+        return isUncertain && !declaredNames.contains(name) ? ANY : name;
+    }
+
+    private static boolean hasStackName(Resource owner, String name) {
+        return words(name).containsAll(words(owner.template().stackName()));
+    }
+
+    /** Shortens a very long name first, to bound the work. */
+    private static List<String> words(String name) {
+        return List.of(StringUtils.split(Problems.excerpt(name), "-_"));
     }
 
     private void allow(String function, String topic) {
@@ -147,14 +201,14 @@ final class InvokePermissions {
 
     private boolean allows(String function, String topic) {
         Set<String> topics = allowed.get(function);
-        return topics != null && (topics.contains(topic) || topics.contains(ANY) || exports.isInvented(topic));
+        return topics != null && (topic.equals(ANY) || topics.contains(ANY) || topics.contains(topic));
     }
 
     private void check(Part.Child subscription, Findings findings) {
         Translation translation = application.translation();
         String endpoint = translation.ofAddresses(endpoint(subscription));
-        String name = functionName(endpoint);
-        String topic = subscription.key().name();
+        String name = Functions.nameIn(endpoint);
+        String topic = topicOf(subscription);
         Resource function = functions.get(name);
         boolean isDeclared = function != null
                 && function.mustExist()
@@ -162,9 +216,9 @@ final class InvokePermissions {
         if (isDeclared && !allows(name, topic) && !allows(ANY, topic)) {
             findings.warn(
                     subscription.entry().location(),
-                    "on AWS, the topic " + topic + " could not invoke the function " + name + ". Add an " + PERMISSION
-                            + " that allows lambda:InvokeFunction for sns.amazonaws.com, with the topic as its"
-                            + " SourceArn");
+                    "on AWS, the topic " + subscription.key().name() + " could not invoke the function " + name
+                            + ", because no " + PERMISSION + " allows it. It needs one for lambda:InvokeFunction and"
+                            + " sns.amazonaws.com, with the topic as its SourceArn");
         }
     }
 

@@ -56,7 +56,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
             findings.warn( // aws/aws-cdk#8550
                     queue.required("FifoQueue").location(),
                     queue.id() + " has FifoQueue: false, for which CloudFormation reportedly fails with \"Unknown"
-                            + " Attribute FifoQueue\". Leave it out, or use AWS::NoValue");
+                            + " Attribute FifoQueue\". Leave it out, or use Fn::If with AWS::NoValue");
         }
         return parts;
     }

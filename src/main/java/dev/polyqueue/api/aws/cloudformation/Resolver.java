@@ -40,8 +40,8 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}]*+)}");
     private static final Pattern DYNAMIC_REFERENCE = Pattern.compile("\\{\\{resolve:([^{}]*+)}}");
 
-    /** The topic or queue that SAM generates for a function's {@code EventInvokeConfig}, or one of its attributes. */
-    private static final Pattern DESTINATION = Pattern.compile("(Destination(Topic|Queue))(?:\\.(.+))?");
+    /** What SAM generates for a function, but is not emulated: its destinations, and its version's number. */
+    private static final Pattern GENERATED = Pattern.compile("Destination(Topic|Queue)(\\..+)?|Version\\.Version");
 
     /** Evaluates every function in a value, and leaves out the members that have no value. */
     @Nullable
@@ -313,19 +313,15 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
             case "AWS::Region" -> Value.of(at, deployment.region());
             case "AWS::Partition" -> Value.of(at, deployment.partition());
             case "AWS::URLSuffix" -> Value.of(at, deployment.urlSuffix());
-            case "AWS::StackName" -> Value.of(at, stackName());
+            case "AWS::StackName" -> Value.of(at, template.stackName());
             case "AWS::StackId" ->
                 Value.of(
                         at,
                         deployment.arn(
-                                "cloudformation", "stack/" + stackName() + "/00000000-0000-0000-0000-000000000000"));
+                                "cloudformation",
+                                "stack/" + template.stackName() + "/00000000-0000-0000-0000-000000000000"));
             default -> Value.of(at, attribute(name, at));
         };
-    }
-
-    private String stackName() {
-        return Objects.requireNonNullElse(
-                template.supplied("AWS::StackName"), template.stack().isEmpty() ? "stack" : template.stack());
     }
 
     private Value parameter(String name, Value parameter, Location at) {
@@ -377,12 +373,9 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         if (resource == null || !resource.hasName()) {
             return standIn(path, resource, attribute, at);
         }
-        Matcher destination = DESTINATION.matcher(attribute);
-        if (resource.type().equals(Resource.SAM_FUNCTION) && destination.matches()) {
-            String type = destination.group(2).equals("Topic") ? Resource.TOPIC : Resource.QUEUE;
-            Resource generated = new Resource(
-                    template, resource.id() + destination.group(1), type, at, Value.of(at, Map.of()), true);
-            return standIn(path, generated, Objects.requireNonNullElse(destination.group(3), "Ref"), at);
+        if (resource.type().equals(Resource.SAM_FUNCTION)
+                && GENERATED.matcher(attribute).matches()) {
+            return notEmulated(path, at); // a handler could do nothing with a stand-in
         }
         if (!resource.exists()) {
             throw invalid(at, resource.id() + " does not exist, because its condition is false");
@@ -393,7 +386,11 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
             case Resource.QUEUE + ".Arn" -> deployment.arn("sqs", name).toString();
             case Resource.TOPIC + ".Ref", Resource.TOPIC + ".TopicArn" ->
                 deployment.arn("sns", name).toString();
-            case Resource.FUNCTION + ".Arn", Resource.FUNCTION + ".Alias", Resource.FUNCTION + ".Version" ->
+            case Resource.FUNCTION + ".Arn",
+                    Resource.FUNCTION + ".Alias",
+                    Resource.FUNCTION + ".Alias.AliasArn",
+                    Resource.FUNCTION + ".Version",
+                    Resource.FUNCTION + ".Version.FunctionArn" ->
                 deployment.arn("lambda", "function:" + name).toString();
             case Resource.QUEUE + ".QueueName", Resource.TOPIC + ".TopicName", Resource.FUNCTION + ".Ref" -> name;
             default -> throw invalid(at, resource.type() + " has no attribute " + attribute);
@@ -412,7 +409,7 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         boolean isArn = attribute.endsWith("Arn");
         boolean isName = attribute.equals("Ref") || attribute.endsWith("Id");
         if (mode == Mode.EXACT || !isArn && !isName || template.supplied(path) != null) {
-            return external(path, "the value of " + path + ", a resource that is not emulated,", at);
+            return notEmulated(path, at);
         }
         String id = resource == null ? path.split("\\.", 2)[0] : declaredName(resource, at);
         if (isName) {
@@ -441,6 +438,10 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         } catch (TemplateException notNeeded) {
             return resource.uniqueId();
         }
+    }
+
+    private String notEmulated(String path, Location at) {
+        return external(path, "the value of " + path + ", a resource that is not emulated,", at);
     }
 
     /** A value from outside the template, which the user must supply under the key. */

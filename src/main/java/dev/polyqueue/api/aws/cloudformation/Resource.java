@@ -114,6 +114,11 @@ record Resource(Template template, String id, String type, Location location, Va
         });
     }
 
+    /** Like {@link #name}, but never fails, because a test may not need this resource. */
+    String nameOrId() {
+        return attempt(this::name).orElseGet(this::uniqueId);
+    }
+
     private String name(String property, String fifoProperty, int maxLength) {
         String name = exact().optionalText(property(property));
         if (!name.isEmpty()) {

@@ -105,6 +105,11 @@ final class Template {
         return stack;
     }
 
+    /** The value of {@code AWS::StackName}. */
+    String stackName() {
+        return Objects.requireNonNullElse(supplied("AWS::StackName"), stack.isEmpty() ? "stack" : stack);
+    }
+
     Deployment deployment() {
         return deployment;
     }

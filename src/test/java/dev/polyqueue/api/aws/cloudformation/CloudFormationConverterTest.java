@@ -358,22 +358,23 @@ class CloudFormationConverterTest {
             Serverless | !Ref F.DestinationTopic                    | Set F.DestinationTopic in
             Serverless | !Sub '${F.DestinationQueue}'               | Set F.DestinationQueue in
             Serverless | !GetAtt [F.DestinationQueue, Arn]          | Set F.DestinationQueue.Arn in
+            Serverless | !Sub '${F.Version.Version}'                | Set F.Version.Version in
             Serverless | !Ref F.DestinationTopics                   | has no attribute DestinationTopics
             Lambda     | !Ref F.DestinationTopic                    | has no attribute DestinationTopic
             """)
-    void onlyASamFunctionHasDestinations(String service, String expression, String text) {
+    void whatSamGeneratesForAFunctionCanBeSuppliedUnlessItIsMisspelled(String service, String expression, String text) {
         convert(queues(1, expression) + "\n  F: {Type: AWS::" + service + "::Function}", Map.of());
 
         assertThat(problems.lines()).singleElement().asString().contains(text);
     }
 
     @Test
-    void aDestinationGetsAStandInInAnEnvironment() {
+    void aVariableNamesTheKeyThatSuppliesADestination() {
         assertThat(load(functions(1, "{Variables: {A: !Ref F0.DestinationTopic}}"))
                         .resources()
                         .get(0)
-                        .environment())
-                .isEqualTo(Map.of("A", "F0DestinationTopic"));
+                        .unresolved())
+                .hasEntrySatisfying("A", value -> assertThat(value.reason()).contains("Set F0.DestinationTopic"));
     }
 
     private void assertWarnsOfThePermission(String template, boolean warns) {
@@ -392,6 +393,8 @@ class CloudFormationConverterTest {
             '111122223333:function:audit' | sns.ap-east-1.amazonaws.com  | !GetAtt T.TopicArn                   | false
             !Ref Live                    | !Sub 'sns.${AWS::URLSuffix}'  | 'arn:aws:sns:*:*:stack-*'            | false
             !Sub '${F}:live'             | sns.amazonaws.com             | '*'                                  | false
+            !Sub 'function:${F}'         | sns.amazonaws.com             | !Ref T                               | false
+            '111122223333:audit'         | sns.amazonaws.com             | !Ref T                               | false
             !ImportValue f               | sns.amazonaws.com             | !Ref T                               | false
             !Ref F                       | !ImportValue p                | !Ref T                               | false
             !Ref F                       | sns.amazonaws.com             | '{{resolve:ssm:/topic}}'             | false
@@ -416,6 +419,9 @@ class CloudFormationConverterTest {
             Type: AWS::Lambda::Permission, Properties: {Action: 'lambda:invokeFunction'}               | false
             Type: AWS::Lambda::Permission, Properties: {Action: 'lambda:InvokeFunctionUrl'}            | true
             Type: AWS::Lambda::Permission, Properties: {'Fn::Transform': {Name: 'AWS::Include'}}       | false
+            Type: AWS::Serverless::Function, Properties: {Events: {'Fn::Transform': {Name: M}}}        | false
+            Type: AWS::SNS::Topic, Connectors: {'Fn::ForEach::All': []}                                | false
+            Type: AWS::Serverless::Api, Properties: {DefinitionBody: {'Fn::Transform': {Name: M}}}     | true
             Type: AWS::Lambda::Permission, Condition: Unknown                                          | false
             Type: AWS::Lambda::Permission, Condition: Never                                            | true
             Type: AWS::Lambda::ResourcePolicy                                                          | false
@@ -451,6 +457,7 @@ class CloudFormationConverterTest {
             {Type: AWS::SNS::Topic, Arn: !ImportValue t}    | {Id: F}                                          | false
             {Id: T}                                         | !ImportValue unknown                             | false
             {Id: T}                                         | {Id: OtherFunction}                              | true
+            {Id: T}                                         | {Type: AWS::SQS::Queue, Arn: !ImportValue q}     | true
             {Id: OtherTopic}                                | {Id: F}                                          | true
             {Id: Rule}                                      | {Id: F}                                          | true
             {Type: AWS::Events::Rule, Arn: !ImportValue r}  | {Id: F}                                          | true
@@ -465,6 +472,8 @@ class CloudFormationConverterTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             news}         | news}, Connectors: {C: {Properties: {Destination: {Id: F}}}}                  | false
+            !GetAtt F.Arn | !GetAtt F.Alias.AliasArn                                                      | true
+            !GetAtt F.Arn | !GetAtt F.Version.FunctionArn                                                 | true
             !GetAtt F.Arn | !Ref Live                                                                     | true
             !GetAtt F.Arn | 'arn:aws:lambda:us-east-1:111122223333:function:audit:live'                   | true
             !GetAtt F.Arn | 'arn:aws:lambda:us-east-1:111122223333:function:undeclared'                   | false
@@ -483,6 +492,38 @@ class CloudFormationConverterTest {
                         "Lambda::Function, Properties: {",
                         "Serverless::Function, Properties: {Events: {E: {Type: SNS, Properties: {" + event + "}}}, "),
                 warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !Ref 'AWS::NoValue'            | shop-T-1A2B3C4D5E6F     | false
+            !Sub '${AWS::StackName}-news'  | shop-news               | false
+            shop-news                      | ${AWS::StackName}-news  | false
+            !Ref 'AWS::NoValue'            | other                   | true
+            !Sub '${AWS::StackName}-news'  | shop-other              | true
+            shop-news                      | shop-news-2             | true
+            """)
+    void aPermissionMayUseTheRealNameOfATopicWhoseNameIsOnlyAGuess(String name, String allowed, boolean warns) {
+        String permission = """
+                  P:
+                    Type: AWS::Lambda::Permission
+                    Properties: {FunctionName: audit, SourceArn: !Sub 'arn:aws:sns:us-east-1:111122223333:%s'}
+                """.formatted(allowed);
+
+        assertThat(load(SUBSCRIBED.replace("news", name) + permission).warnings())
+                .hasSize(warns ? 1 : 0)
+                .allMatch(line -> line.contains("AWS::Lambda::Permission"));
+    }
+
+    @Test
+    void aValueThatOnlyAPermissionNeedsCanBeSupplied() {
+        String template =
+                SUBSCRIBED + "  P: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !ImportValue f}}";
+
+        assertThat(convert(template, Map.of("f", "other")).warnings())
+                .singleElement()
+                .asString()
+                .contains(NOT_ALLOWED);
     }
 
     @Test
