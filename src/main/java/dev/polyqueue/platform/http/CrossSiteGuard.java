@@ -53,7 +53,7 @@ final class CrossSiteGuard {
     /**
      * Browsers send {@code Origin} unless the request is a plain GET or HEAD, and {@code Sec-Fetch-Site} only over
      * HTTPS and to localhost. Without either, a browser must show that the page is the server's: a page of another
-     * origin can remove {@code Referer}, but can neither forge it nor change {@code User-Agent}.
+     * origin can remove {@code Referer}, but can neither forge it nor disguise the browser.
      */
     private static boolean mayBeFromOtherOrigin(ApiRequest request) {
         String origin = request.header("Origin");
@@ -64,7 +64,7 @@ final class CrossSiteGuard {
         if (site != null) {
             return !site.equals("same-origin");
         }
-        return hasUserAgentOfBrowser(request) && !isOnServer(request.header("Referer"), request);
+        return hasHeadersOfBrowser(request) && !isOnServer(request.header("Referer"), request);
     }
 
     /**
@@ -80,10 +80,13 @@ final class CrossSiteGuard {
         return page.startsWith("http" + root) || page.startsWith("https" + root);
     }
 
-    /** PowerShell's user agent also begins with {@code Mozilla/}. */
-    private static boolean hasUserAgentOfBrowser(ApiRequest request) {
+    /**
+     * Programs such as Celery and Playwright have a browser's user agent, but send no {@code Accept-Language}. A page
+     * can make that header empty, but cannot remove it.
+     */
+    private static boolean hasHeadersOfBrowser(ApiRequest request) {
         String agent = request.header("User-Agent");
-        return agent != null && agent.startsWith("Mozilla/") && !agent.contains("PowerShell/");
+        return agent != null && agent.startsWith("Mozilla/") && request.header("Accept-Language") != null;
     }
 
     /**
@@ -94,7 +97,7 @@ final class CrossSiteGuard {
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         return request.header("Origin") != null
                 || request.header(FETCH_SITE) != null
-                || hasUserAgentOfBrowser(request)
+                || hasHeadersOfBrowser(request)
                 || isRead && request.header("Accept-Language") != null && request.header("Sec-Fetch-Mode") == null;
     }
 }
