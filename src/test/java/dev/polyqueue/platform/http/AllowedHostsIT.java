@@ -20,6 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The names by which the server may be reached. {@link WebPagesIT} tries them in a browser. */
 class AllowedHostsIT {
 
+    private static final String CHROME = "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36"
+            + " (KHTML, like Gecko) Chrome/141.0.0.0 Safari/537.36";
+
+    /** SQS, OCI Queue, MNS and the test tools. */
+    private static final List<String> ROUTES =
+            List.of("/?Action=ListQueues", "/20210201/queues?compartmentId=c", "/queues", "/_polyqueue/events");
+
     private final AllowedHosts hosts = new AllowedHosts(List.of("Queues.example", "*.team.example"), null);
 
     @ParameterizedTest
@@ -41,6 +48,7 @@ class AllowedHostsIT {
                 "sqs.eu-west-1.amazonaws.com",
                 "sns.us-gov-west-1.amazonaws.com",
                 "sqs.cn-north-1.amazonaws.com.cn",
+                "sqs.eusc-de-east-1.amazonaws.eu",
                 "eu-west-1.queue.amazonaws.com",
                 "cell-1.queue.messaging.eu-frankfurt-1.oci.oraclecloud.com",
                 "77.mns.cn-hangzhou-internal.aliyuncs.com",
@@ -188,16 +196,58 @@ class AllowedHostsIT {
         assertThat(queues.statusCode()).isEqualTo(200);
     }
 
-    /** The headers are those of Node's {@code fetch} and of PowerShell. */
     @Test
-    void programsThatResembleBrowsersAreServed() {
-        String list = "/?Action=ListQueues";
-
-        assertThat(get(list, "Accept-Language", "*", "Sec-Fetch-Mode", "cors").statusCode())
-                .isEqualTo(200);
-        assertThat(get(list, "User-Agent", "Mozilla/5.0 (Windows NT; Windows NT 10.0; en-US) WindowsPowerShell/5.1")
+    void nodesFetchIsServed() {
+        assertThat(get("/?Action=ListQueues", "Accept-Language", "*", "Sec-Fetch-Mode", "cors")
                         .statusCode())
                 .isEqualTo(200);
+    }
+
+    /** The user agents are those of Celery, PowerShell and Playwright's {@code request} fixture. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Mozilla/5.0 (compatible; pycurl)",
+                "Mozilla/5.0 (compatible; urllib3)",
+                "Mozilla/5.0 (Windows NT; Windows NT 10.0; en-US) WindowsPowerShell/5.1",
+                CHROME
+            })
+    void aProgramWithABrowsersUserAgentIsServed(String agent) {
+        assertThat(ROUTES)
+                .allSatisfy(path -> assertThat(get(path, "User-Agent", agent).statusCode())
+                        .as(path)
+                        .isEqualTo(200));
+        assertThat(get(
+                                SharedServer.WITH_RIGHTS.get(),
+                                "/?Action=ListQueues",
+                                "User-Agent",
+                                agent,
+                                "Host",
+                                "other.example")
+                        .body())
+                .contains("MissingAuthenticationToken");
+    }
+
+    /** A page can make the header empty, but cannot remove it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"en-US,en;q=0.9", "*", ""})
+    void aBrowserIsRecognizedByAnyAcceptLanguage(String language) {
+        assertThat(ROUTES)
+                .allSatisfy(path -> assertThat(get(path, "User-Agent", CHROME, "Accept-Language", language)
+                                .statusCode())
+                        .as(path)
+                        .isEqualTo(403));
+        assertThat(get(
+                                SharedServer.WITH_RIGHTS.get(),
+                                "/?Action=ListQueues",
+                                "User-Agent",
+                                CHROME,
+                                "Accept-Language",
+                                language,
+                                "Host",
+                                "other.example")
+                        .body())
+                .contains("POLYQUEUE_ALLOWED_HOSTS");
     }
 
     @Test
