@@ -63,7 +63,7 @@ export class AttributesForm extends Component {
   submit = () => {
     const { values } = this.state;
     const changed = this.props.names.filter(
-      (name) => JSON.stringify(values[name]) !== JSON.stringify(this.initial[name]),
+      (name) => JSON.stringify(values[name] ?? '') !== JSON.stringify(this.initial[name] ?? ''),
     );
     return this.props.submit(
       Object.fromEntries(changed.map((name) => [name, sent(name, values[name], this.props.format[name])])),
@@ -234,9 +234,13 @@ function texts(values) {
 }
 
 /**
- * Converts a form value for the request. An invalid number is sent unchanged, so that the server explains the error.
+ * Converts a form value for the request. An empty field shows its default, so that is what it sends. An invalid number
+ * is sent unchanged, so that the server explains the error.
  */
-function sent(name, value, { type }) {
+function sent(name, value, { type, default: initial }) {
+  if (value === '' && initial !== undefined) {
+    return initial;
+  }
   if (name === 'capabilities') {
     return value.map((each) => ({ type: each }));
   }

@@ -238,7 +238,7 @@ export class ComposePanel extends Component {
         this.destination(),
         this.recipients(),
         CAUTIONS[this.state.original?.cause?.kind] && p({ class: 'alarm' }, CAUTIONS[this.state.original.cause.kind]),
-        problem && p({ class: 'alarm', role: 'alert' }, problem),
+        problem && p({ class: 'alarm', role: 'alert', ref: reveal }, problem),
         p(
           { class: 'actions' },
           button({ type: 'submit', class: 'main', disabled: sending || (from && sent), title: 'Ctrl + Enter' }, 'Send'),

@@ -1,5 +1,5 @@
 import { Component } from './preact.module.js';
-import { tags } from './elements.js';
+import { reveal, tags } from './elements.js';
 
 const { button, form, p } = tags;
 
@@ -47,7 +47,7 @@ export class Form extends Component {
         cancel && button({ type: 'button', onClick: cancel }, 'Cancel'),
         button({ type: 'submit', class: cancel ? 'main' : '', disabled: running }, action),
       ),
-      failure && p({ class: 'alarm refusal', role: 'alert' }, failure),
+      failure && p({ class: 'alarm refusal', role: 'alert', ref: reveal }, failure),
     );
   }
 }

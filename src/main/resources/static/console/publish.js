@@ -1,7 +1,7 @@
 import { Component } from './preact.module.js';
 import { get, Live } from './api.js';
 import { attributeFields, description, newId } from './compose.js';
-import { tags } from './elements.js';
+import { reveal, tags } from './elements.js';
 import { eventName } from './entries.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
@@ -131,7 +131,7 @@ export class PublishForm extends Component {
           ),
         ),
         p({ class: 'note recipients' }, `Recipients: every subscription whose filter matches (${subscribers(topic)})`),
-        problem && p({ class: 'alarm', role: 'alert' }, problem),
+        problem && p({ class: 'alarm', role: 'alert', ref: reveal }, problem),
         p(
           { class: 'actions' },
           button({ type: 'submit', class: 'main', disabled: sending }, 'Publish'),

@@ -43,7 +43,7 @@ const {
  * - `attributes`, `changeable`: those of a new subscription, and those that can be edited
  * - `suggested`: values for a new subscription
  * - `deadLetters`: the attribute for a dead-letter queue
- * - `endpoint`: that of a queue
+ * - `endpoint`: a queue's endpoint, for a subscription to a topic
  */
 const APIS = {
   SNS: {
@@ -61,7 +61,7 @@ const APIS = {
     changeable: ['RawMessageDelivery', 'FilterPolicy', 'FilterPolicyScope', 'deadLetterQueue', 'DeliveryPolicy'],
     suggested: { Protocol: 'sqs' },
     deadLetters: 'deadLetterQueue',
-    endpoint: ({ account, region, name }) => `arn:aws:sqs:${region}:${account}:${name}`,
+    endpoint: ({ account, region, name }, topic) => `arn:${topic.arn.split(':')[1]}:sqs:${region}:${account}:${name}`,
   },
   MNS: {
     queues: 'MNS',
@@ -223,7 +223,7 @@ export class TopicsScreen extends Component {
  *   missing?: string,
  *   edited?: Partial<Schemas['SubscriptionView']>,
  *   properties?: object,
- *   endpoints?: string[],
+ *   queues?: Schemas['QueueView'][],
  *   opened?: string,
  *   isPublishing?: boolean,
  *   history?: Schemas['SubscriptionEvents'],
@@ -257,7 +257,7 @@ export class TopicScreen extends Component {
       format(this.api.format),
       get('/queues', { api: this.api.queues, account, limit: 1000 }),
     ]);
-    this.setState({ properties, endpoints: queues.filter((queue) => queue.region === region).map(this.api.endpoint) });
+    this.setState({ properties, queues: queues.filter((queue) => queue.region === region) });
   }
 
   /**
@@ -402,7 +402,7 @@ export class TopicScreen extends Component {
         div(
           div(
             { class: 'title' },
-            h2('Subscriptions'),
+            h2(!edited ? 'Subscriptions' : edited.name ? `Edit subscription ${edited.label}` : 'New subscription'),
             !server.readOnly &&
               !edited &&
               button({ type: 'button', onClick: () => this.setState({ edited: {} }) }, 'New subscription'),
@@ -423,7 +423,7 @@ export class TopicScreen extends Component {
       format: properties,
       names: name ? this.api.changeable : this.api.attributes,
       values,
-      suggestions: { Endpoint: this.state.endpoints },
+      suggestions: { Endpoint: this.state.queues.map((queue) => this.api.endpoint(queue, this.state.topic)) },
       suggested: name ? undefined : this.api.suggested,
       siblings: { api: this.api.queues, account, region },
       action: name ? 'Save' : 'Create',

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Creates queues and changes their settings in a browser. */
@@ -68,6 +70,39 @@ class SettingsBrowserIT {
     }
 
     @Test
+    void aRefusalScrollsIntoViewEachTime() {
+        String queue = client.createQueue("orders");
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("team", "shop"))); // opens "More"
+        pages.open("SQS/" + client.account + "/us-east-1/orders?view=settings");
+        pages.press("Edit");
+        pages.fill("Maximum message size", "1024");
+
+        for (String missing : List.of("nowhere", "elsewhere")) {
+            pages.fill("Dead-letter queue", missing);
+            pages.fill("Maximum receives", "3");
+            pages.press("Save");
+
+            WebElement refusal = pages.see(By.xpath("//p[@role='alert'][contains(., '%s')]".formatted(missing)));
+            assertThat(pages.browser.driver().executeScript("""
+                    const { left, top, height } = arguments[0].getBoundingClientRect();
+                    return document.elementFromPoint(left + 1, top + height / 2) === arguments[0];
+                    """, refusal)).isEqualTo(true);
+        }
+    }
+
+    @Test
+    void aClearedNumberWithoutADefaultIsLeftOut() {
+        pages.open("new?account=" + client.account);
+        pages.fill("Name", "made");
+        pages.see(By.xpath("//summary[.='More']")).click();
+        pages.fill("KMS data key reuse period", "600");
+        pages.fill("KMS data key reuse period", "");
+        pages.press("Create");
+
+        pages.seeText("No messages");
+    }
+
+    @Test
     void anMnsFifoQueueIsCreatedWithADeadLetterQueueThatIsThenRemoved() {
         String failed = "failed-" + client.account;
         client.sendJson("POST", "/_polyqueue/queues?api=MNS", "{\"name\": \"%s\"}".formatted(failed));
@@ -91,7 +126,7 @@ class SettingsBrowserIT {
 
     @ParameterizedTest
     @CsvSource({"Amazon SQS, VisibilityTimeout", "OCI Queue, visibilityInSeconds", "Alibaba MNS, VisibilityTimeout"})
-    void aQueueIsCreatedInEachApi(String api, String attribute) {
+    void aQueueIsCreatedInEachApiAndAClearedNumberReturnsToItsDefault(String api, String attribute) {
         pages.open("new");
         pages.fill("API", api);
         pages.see(By.xpath("//span[@title='%s']".formatted(attribute)));
@@ -102,6 +137,11 @@ class SettingsBrowserIT {
 
         pages.see(By.linkText("Settings")).click();
         pages.seeText("1 min 17 sec");
+
+        pages.press("Edit");
+        pages.fill("Visibility timeout", "");
+        pages.press("Save");
+        pages.see(By.xpath("//dt[.='Visibility timeout']/following-sibling::dd[1][.='30 sec']"));
     }
 
     @ParameterizedTest

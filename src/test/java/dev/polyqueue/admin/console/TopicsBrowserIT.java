@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -115,6 +119,32 @@ class TopicsBrowserIT {
         pages.open("diagram?account=" + sns.account);
         pages.seeText("sales@example.com");
         pages.picture("sns-diagram");
+    }
+
+    @Test
+    void theSubscriptionEditorShowsAWholeArnAndNamesItsSubscription() {
+        String region = "eusc-de-east-1";
+        String url = TestServer.shared().url();
+        String queue = "arn:aws-eusc:sqs:" + region + ":" + client.account + ":billing-notifications";
+        try (SnsClient sns = Sns.client(url, client.account, "secret", region);
+                SqsClient sqs = SdkClients.sqs(url, client.account, region)) {
+            sns.createTopic(request -> request.name("orders"));
+            sqs.createQueue(request -> request.queueName("billing-notifications"));
+        }
+        pages.open("topics?account=" + client.account);
+        pages.see(By.linkText("orders")).click();
+
+        pages.press("New subscription");
+        pages.fill("Endpoint", queue);
+        WebElement endpoint = pages.field("Endpoint");
+        assertThat(endpoint.getDomProperty("scrollWidth")).isEqualTo(endpoint.getDomProperty("clientWidth"));
+        assertThat(pages.browser.driver().findElements(By.cssSelector("datalist [value='%s']".formatted(queue))))
+                .hasSize(1);
+        pages.press("Create");
+
+        pages.press("Edit");
+        pages.seeText("Edit subscription billing-notifications");
+        pages.picture("subscription-edit");
     }
 
     @Test
