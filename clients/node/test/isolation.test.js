@@ -96,6 +96,10 @@ describe('isolation', { concurrency: 2 }, () => {
       test('it', async () => {
         assert.match((await polled).message, /blocked a request to sqs.us-east-1.amazonaws.com/);
         await assert.rejects(new SQS().receiveMessage({ QueueUrl }), /blocked a request/);
+        for (const domain of ['amazonaws.eu', 'api.amazonwebservices.eu']) {
+          const sovereign = QueueUrl.replace('us-east-1.amazonaws.com', 'eusc-de-east-1.' + domain);
+          await assert.rejects(new SQS().receiveMessage({ QueueUrl: sovereign }), /blocked a request/);
+        }
       });`;
 
     assert.deepEqual(await requestsToAws(t, [JEST], { 'a.test.js': file }), []);

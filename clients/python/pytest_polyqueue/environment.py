@@ -31,7 +31,7 @@ DUMMY_KEYS = {
 CHILD_PATH = str(Path(__file__).with_name("child"))
 # Port 1 is closed. The path is a hint for whoever reads the SDK's error, which quotes the URL
 DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
-AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
+AWS_ENDPOINT = re.compile(r".*\.((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)|api\.aws)/?")
 
 
 @contextlib.contextmanager

@@ -203,14 +203,14 @@ def test_a_client_that_another_test_has_cached_is_refused(project, aws):
     assert aws == []
 
 
-@pytest.mark.parametrize("account", ["per-test", "shared"])
-def test_a_client_that_is_older_than_the_plugin_reaches_only_moto(project, aws, monkeypatch, account):
+@pytest.mark.parametrize(("account", "region"), [("per-test", "us-east-1"), ("shared", "eusc-de-east-1")])
+def test_a_client_that_is_older_than_the_plugin_reaches_only_moto(project, aws, monkeypatch, account, region):
     monkeypatch.delenv("PYTEST_PLUGINS")
     project.makeini(f"[pytest]\npolyqueue_account = {account}")
     project.makeconftest(
-        """
+        f"""
         import application, boto3, moto
-        sqs = boto3.client("sqs", "us-east-1", config=application.QUICK)
+        sqs = boto3.client("sqs", "{region}", config=application.QUICK)
         pytest_plugins = ["pytest_polyqueue"]
         """
     )

@@ -23,10 +23,7 @@ public record Arn(String partition, String service, String region, String accoun
     }
 
     public static String partitionOf(String region) {
-        if (region.startsWith("cn-")) {
-            return "aws-cn";
-        }
-        return region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
+        return Partition.of(region).id();
     }
 
     @Override

@@ -43,7 +43,7 @@ final class AllowedHosts {
     /** The clouds' queue endpoints and LocalStack's names. Other names in the clouds' domains belong to customers. */
     private static final Pattern SERVICES = Pattern.compile(String.join(
             "|",
-            "(sqs|sns|sts)(-fips)?\\." + AWS_REGION + "\\.(amazonaws\\.com(\\.cn)?|api\\.aws)",
+            "(sqs|sns|sts)(-fips)?\\." + AWS_REGION + "\\.(amazonaws\\.(com|com\\.cn|eu)|api\\.aws)",
             "(" + AWS_REGION + "\\.)?queue\\.amazonaws\\.com(\\.cn)?",
             "sts\\.amazonaws\\.com",
             "(cell-\\d+\\.queue\\.)?messaging\\." + REGION + "\\.oci\\.oraclecloud\\.com",

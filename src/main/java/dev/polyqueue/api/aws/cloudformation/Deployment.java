@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.Partition;
 
 /** The account and region of a stack, or of the test. */
 record Deployment(String account, String region) {
@@ -10,7 +11,7 @@ record Deployment(String account, String region) {
     }
 
     String urlSuffix() {
-        return partition().equals("aws-cn") ? "amazonaws.com.cn" : "amazonaws.com";
+        return Partition.of(region).dnsSuffix();
     }
 
     Arn arn(String service, String resource) {

@@ -217,6 +217,26 @@ class ApplicationTest {
     }
 
     @Test
+    void aStackInAnotherPartitionHasItsDomainAndIsTranslated() {
+        parameters.putAll(Map.of("AWS::AccountId", "111122223333", "AWS::Region", "eusc-de-east-1"));
+
+        Converted converted = load("""
+                Resources:
+                  F:
+                    Type: AWS::Lambda::Function
+                    Properties:
+                      Environment:
+                        Variables:
+                          PARTITION: !Sub '${AWS::Partition} ${AWS::URLSuffix}'
+                          URL: https://sqs.eusc-de-east-1.amazonaws.eu/111122223333/q
+                """);
+
+        assertThat(converted.resources().get(0).environment())
+                .containsEntry("PARTITION", "aws-eusc amazonaws.eu")
+                .containsEntry("URL", "https://sqs.us-east-1.amazonaws.com/999999999999/q");
+    }
+
+    @Test
     void policiesAndDeadLetterQueuesAreTranslatedAndAnotherAccountsTopicNamesTheKeys() {
         String template = """
                 Resources:

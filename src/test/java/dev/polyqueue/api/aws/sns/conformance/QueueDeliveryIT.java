@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -31,6 +33,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -159,6 +162,36 @@ class QueueDeliveryIT {
         assertThat(sns.bodies(queue)).isEmpty();
         sns.advanceClock(Duration.ofMinutes(10));
         assertThat(sns.bodies(queue)).containsExactly("late");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "eu-central-1, aws",
+        "eusc-de-east-1, aws-eusc",
+        "eu-isoe-west-1, aws-iso-e",
+        "us-isob-east-1, aws-iso-b",
+        "us-gov-west-1, aws-us-gov",
+        "cn-north-1, aws-cn"
+    })
+    @Contract(value = "1.4", evidence = Evidence.ASSUMED)
+    void arnsHaveThePartitionOfTheirRegion(String region, String partition) {
+        try (SnsClient topics = Sns.client(sns.server.url(), sns.account, "secret", region);
+                SqsClient queues = SdkClients.sqs(sns.server.url(), sns.account, region)) {
+            String topic = topics.createTopic(request -> request.name("orders")).topicArn();
+            String url =
+                    queues.createQueue(request -> request.queueName("orders")).queueUrl();
+            String queue = queues.getQueueAttributes(
+                            request -> request.queueUrl(url).attributeNames(QueueAttributeName.QUEUE_ARN))
+                    .attributes()
+                    .get(QueueAttributeName.QUEUE_ARN);
+            topics.subscribe(request -> request.topicArn(topic).protocol("sqs").endpoint(queue));
+            topics.publish(request -> request.topicArn(topic).message("one"));
+
+            assertThat(topic).isEqualTo("arn:%s:sns:%s:%s:orders", partition, region, sns.account);
+            assertThat(queue).isEqualTo("arn:%s:sqs:%s:%s:orders", partition, region, sns.account);
+            assertThat(queues.receiveMessage(request -> request.queueUrl(url)).messages())
+                    .hasSize(1);
+        }
     }
 
     @Test
