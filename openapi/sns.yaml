@@ -1178,7 +1178,7 @@ components:
 
   responses:
     Refused:
-      description: '`InvalidParameter`, `ValidationError`, `ParameterValueInvalid` for message attributes, or an error specific to the action'
+      description: '`InvalidParameter`, `ValidationError`, `ParameterValueInvalid` for message attributes, `Throttling`, which SDKs retry, or an error specific to the action'
       headers: {x-amzn-RequestId: {$ref: '#/components/headers/RequestId'}}
       content:
         text/xml:
@@ -1196,7 +1196,7 @@ components:
         text/xml:
           schema: {$ref: '#/components/schemas/ErrorResponse'}
     Throttled:
-      description: '`Throttled`. SDKs retry it'
+      description: '`Throttled`, from an injected fault. A rate limit or overload gets 400 `Throttling`'
       headers: {x-amzn-RequestId: {$ref: '#/components/headers/RequestId'}}
       content:
         text/xml:

@@ -1945,7 +1945,7 @@ components:
               - $ref: '#/components/schemas/Error'
               - properties:
                   __type:
-                    const: com.amazon.coral.service#InternalFailure
+                    enum: [com.amazon.coral.service#InternalFailure, com.amazon.coral.service#InternalError]
     Unavailable:
       description: The server is starting or stopping, or its database is not responding. Try again
       headers:

@@ -43,7 +43,7 @@ class ListingPoolIT {
 
     /** A part of an API's throttling response, and the name of one of its server errors. */
     enum Errors {
-        SNS("Throttled", "InternalError"),
+        SNS("Throttling", "InternalError"),
         LAMBDA("Rate exceeded", "ServiceException"),
         OCI("TooManyRequests", "InternalServerError"),
         MNS("QpsLimitExceeded", "InternalError"),

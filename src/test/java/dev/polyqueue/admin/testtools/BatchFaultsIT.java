@@ -72,11 +72,11 @@ class BatchFaultsIT {
 
     @Test
     void someEntriesFailInSqs() {
-        account.inject("{'action':'SendMessage','error':'InternalFailure','entries':1}");
+        account.inject("{'action':'SendMessage','error':'InternalError','entries':1}");
         SendMessageBatchResponse sent = send("1", "2", "3", "4");
         assertThat(sent.failed())
                 .extracting(BatchResultErrorEntry::id, BatchResultErrorEntry::code, BatchResultErrorEntry::senderFault)
-                .containsExactly(tuple("1", "InternalFailure", false));
+                .containsExactly(tuple("1", "InternalError", false));
         List<Message> messages = account.receive(orders);
         assertThat(messages).extracting(Message::body).containsExactly("2", "3", "4");
 

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -75,10 +76,11 @@ class FaultsIT {
         assertThat(hits()).isZero();
     }
 
-    @Test
-    void clientsRetryThrottledRequests() {
+    @ParameterizedTest
+    @ValueSource(strings = {"RequestThrottled", "InternalError", "InternalFailure"})
+    void clientsRetryThrottlingAndServerErrors(String error) {
         String queue = account.createQueue("orders");
-        String id = fault("{'action':'SendMessage','queue':'orders','error':'RequestThrottled','times':2}")
+        String id = fault("{'action':'SendMessage','queue':'orders','error':'" + error + "','times':2}")
                 .at("/id")
                 .stringValue();
 

@@ -110,15 +110,15 @@ class LargeReadIT {
                 argumentSet(
                         "SNS subscription",
                         sns("GetSubscriptionAttributes&SubscriptionArn=" + subscription),
-                        "Throttled"),
-                argumentSet("SNS subscriptions", sns("ListSubscriptions"), "Throttled"),
+                        "Throttling"),
+                argumentSet("SNS subscriptions", sns("ListSubscriptions"), "Throttling"),
                 argumentSet(
-                        "SNS topic's subscriptions", sns("ListSubscriptionsByTopic&TopicArn=" + topic), "Throttled"),
-                argumentSet("SNS topic", sns("GetTopicAttributes&TopicArn=" + topic), "Throttled"),
-                argumentSet("SNS data protection", sns("GetDataProtectionPolicy&ResourceArn=" + topic), "Throttled"),
+                        "SNS topic's subscriptions", sns("ListSubscriptionsByTopic&TopicArn=" + topic), "Throttling"),
+                argumentSet("SNS topic", sns("GetTopicAttributes&TopicArn=" + topic), "Throttling"),
+                argumentSet("SNS data protection", sns("GetDataProtectionPolicy&ResourceArn=" + topic), "Throttling"),
                 argumentSet("SQS queue with counts", form(attributes + "All"), "RequestThrottled"),
                 argumentSet("SQS queue without counts", form(attributes + "RedriveAllowPolicy"), "RequestThrottled"),
-                argumentSet("SNS text messages", request("/_aws/sns/sms-messages"), "Throttled"),
+                argumentSet("SNS text messages", request("/_aws/sns/sms-messages"), "Throttling"),
                 argumentSet("OCI queues", request(OCI + "/queues"), "TooManyRequests"),
                 argumentSet("OCI consumer groups", request(OCI + "/consumerGroups"), "TooManyRequests"),
                 argumentSet("Lambda mappings", request(MAPPINGS), "Rate exceeded"));

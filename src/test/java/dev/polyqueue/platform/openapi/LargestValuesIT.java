@@ -404,7 +404,7 @@ class LargestValuesIT {
                 .until(
                         () -> new Answer(Http.send(built)),
                         answer -> answer.status() != 429
-                                && !(answer.status() == 403
-                                        && answer.response().body().contains("Throttled")));
+                                && !(answer.status() >= 400
+                                        && answer.response().body().contains("Throttl")));
     }
 }

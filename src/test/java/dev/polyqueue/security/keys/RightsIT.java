@@ -61,6 +61,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.AuthorizationErrorException;
+import software.amazon.awssdk.services.sns.model.SnsException;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -144,7 +145,13 @@ class RightsIT {
     }
 
     private static SnsClient sns(String key, String secret) {
-        return Sns.client(server.url(), key, secret, "eu-west-1");
+        return SnsClient.builder()
+                .endpointOverride(URI.create(server.url()))
+                .region(Region.EU_WEST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key, secret)))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .overrideConfiguration(configuration -> configuration.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                .build();
     }
 
     private static String topic(SnsClient client, String name) {
@@ -712,11 +719,17 @@ class RightsIT {
     @Test
     void tooManyRequestsASecondAreThrottled() {
         try (SqsClient slow = sqs("SLOW", "five");
+                SnsClient slowSns = sns("SLOW", "five");
                 QueueAdminClient slowOci = oci("slow")) {
             SqsException sqs = firstFailure(SqsException.class, slow::listQueues);
             assertThat(sqs.awsErrorDetails().errorCode()).isEqualTo("RequestThrottled");
             assertThat(sqs.awsErrorDetails().errorMessage())
                     .contains("The key SLOW is limited to 1 requests per second");
+
+            SnsException sns = firstFailure(SnsException.class, slowSns::listTopics);
+            assertThat(sns.statusCode()).isEqualTo(400);
+            assertThat(sns.awsErrorDetails().errorCode()).isEqualTo("Throttling");
+            assertThat(sns.awsErrorDetails().errorMessage()).startsWith("Rate exceeded");
 
             BmcException oci = firstFailure(BmcException.class, () -> list(slowOci));
             assertThat(oci.getServiceCode()).isEqualTo("TooManyRequests");

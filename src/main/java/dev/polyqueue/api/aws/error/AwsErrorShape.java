@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.error;
 
-/** The error shapes that all services share and that no service model lists. */
+/** The error shapes that the services share, whether or not their models list them. */
 public enum AwsErrorShape implements ErrorShape {
     INVALID_PARAMETER_VALUE("InvalidParameterValueException", "InvalidParameterValue", 400),
     MISSING_PARAMETER("MissingRequiredParameterException", "MissingParameter", 400),
@@ -13,6 +13,7 @@ public enum AwsErrorShape implements ErrorShape {
     UNKNOWN_OPERATION("UnknownOperationException", "InvalidAction", 400),
     /** Polyqueue's own error. Its status is 400 because some SDKs would retry a 501. */
     SERVICE_NOT_SUPPORTED("ServiceNotSupported", "ServiceNotSupported", 400),
+    INTERNAL_ERROR("InternalError", "InternalError", 500),
     INTERNAL_FAILURE("InternalFailure", "InternalFailure", 500),
     SERVICE_UNAVAILABLE("ServiceUnavailable", "ServiceUnavailable", 503);
 

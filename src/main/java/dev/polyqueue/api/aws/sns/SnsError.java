@@ -29,9 +29,9 @@ public enum SnsError {
     STS_NOT_SUPPORTED(
             AwsErrorShape.UNKNOWN_OPERATION,
             "Polyqueue does not support %s. The only STS action it supports is GetCallerIdentity."),
-    THROTTLED(SnsErrorShape.THROTTLED, "Rate exceeded"),
-    RATE_EXCEEDED(SnsErrorShape.THROTTLED, "Rate exceeded. %s."),
-    INTERNAL_ERROR(SnsErrorShape.INTERNAL_ERROR, "Request could not be completed"),
+    THROTTLED(SnsErrorShape.THROTTLING, "Rate exceeded"),
+    RATE_EXCEEDED(SnsErrorShape.THROTTLING, "Rate exceeded. %s."),
+    INTERNAL_ERROR(AwsErrorShape.INTERNAL_ERROR, "Request could not be completed"),
 
     // topics (contract section 2)
     TOPIC_NAME("Topic Name"),

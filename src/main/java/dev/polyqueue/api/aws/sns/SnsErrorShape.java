@@ -17,8 +17,10 @@ public enum SnsErrorShape implements ErrorShape {
     AUTHORIZATION_ERROR("AuthorizationError", 403),
     NOT_FOUND("NotFound", 404),
     RESOURCE_NOT_FOUND("ResourceNotFound", 404),
-    THROTTLED("Throttled", 429),
-    INTERNAL_ERROR("InternalError", 500);
+    /** What SNS sends when it throttles. It is not in the model, but all SDKs retry it. */
+    THROTTLING("Throttling", 400),
+    /** Only for injected faults: the model has it, but Go's SDK and boto3's standard mode do not retry it. */
+    THROTTLED("Throttled", 429);
 
     private final String code;
     private final int status;

@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enforceQueuePolicies whether a topic can deliver to a queue only if the queue's policy allows it, as on AWS. A
  *     server with keys always enforces queue policies
  * @param filterTimeout the CPU time limit for evaluating a topic's filter policies in one Publish or PublishBatch
- *     request. A request that exceeds it fails with {@code Throttled} and publishes nothing
+ *     request. A request that exceeds it fails with {@code Throttling} and publishes nothing
  */
 @ConfigurationProperties(prefix = "polyqueue.sns", ignoreUnknownFields = false)
 public record SnsSettings(

@@ -120,8 +120,8 @@ class FilterPoliciesIT {
         String addresses = "{\"a\":[" + "\"192.0.2.1\",".repeat(20_000) + "1]}";
 
         Sns.assertError(
-                429,
-                "Throttled",
+                400,
+                "Throttling",
                 "Rate exceeded. The filter policies of the topic took more than 200 ms.",
                 () -> own.publish(slow, addresses));
 
