@@ -38,6 +38,7 @@ CREATE TABLE queue (
     dead_letter_queue     text,                     -- a queue name in the same provider, account and region
     max_receive_count     integer,
     deduplication_scope   text        NOT NULL CHECK (deduplication_scope IN ('QUEUE', 'MESSAGE_GROUP')),
+    deduplication_ms      bigint      NOT NULL,     -- how long a FIFO queue remembers a deduplication ID
     bucketing             text        NOT NULL CHECK (bucketing IN ('RECEIVE_STATE', 'PRIORITY', 'CHANNEL')),
     attributes            jsonb       NOT NULL,     -- values that only the API interprets
     tags                  jsonb       NOT NULL,
@@ -408,7 +409,8 @@ CREATE TABLE payload (
 ) WITH (autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
 ALTER TABLE payload ALTER body SET STORAGE EXTERNAL;
 
--- Messages in FIFO queues, ordered within their message groups. The other columns are as in delivery.
+-- Messages in FIFO queues, ordered within their message groups, which OCI calls channels. The other columns are as in
+-- delivery.
 CREATE TABLE fifo_delivery (
     sequence          bigint  NOT NULL,
     visible_at        bigint  NOT NULL,
@@ -431,11 +433,14 @@ ALTER TABLE fifo_delivery ALTER body SET STORAGE EXTERNAL;
 -- One row for each message group, which a transaction locks before it changes the group's messages. The version is part
 -- of the key, so that the current row is found quickly even while an old snapshot, such as a backup's, keeps all
 -- earlier row versions alive. A ready_at of 9000000000000000000 or more is not a time, but marks the group as empty.
+--
+-- In OCI, a group is not ready while any of its messages is in flight. Those lie between the two sequence numbers.
 CREATE TABLE fifo_message_group (
     version           bigint  NOT NULL,             -- grows with every change
     ready_at          bigint  NOT NULL,             -- when the group's first message is visible
     first_sequence    bigint  NOT NULL,             -- no message of the group has a lower sequence number
-    last_sequence     bigint  NOT NULL DEFAULT 0,   -- the highest that a receive has seen; none is added below it
+    last_sequence     bigint  NOT NULL DEFAULT 0,   -- the highest that a receive has seen; no send goes below it
+    first_timeout_at  bigint,                       -- OCI: the earliest visible_at of its received messages, if any
     consumer_group_id integer NOT NULL,
     message_group     text    NOT NULL COLLATE "C",
     queue_id          bigint  NOT NULL,
@@ -448,8 +453,9 @@ CREATE INDEX fifo_message_group_ready ON fifo_message_group (consumer_group_id, 
 CREATE INDEX fifo_message_group_empty ON fifo_message_group (consumer_group_id, ready_at)
     WHERE ready_at >= 9000000000000000000;
 
--- MNS: finds the groups whose first message may be a dead letter, because a receive has seen it.
-CREATE INDEX fifo_message_group_seen ON fifo_message_group (consumer_group_id, ready_at, first_sequence)
+-- OCI and MNS: finds the groups that may have a dead letter, because a receive has seen their first message.
+CREATE INDEX fifo_message_group_seen
+    ON fifo_message_group (consumer_group_id, least(ready_at, first_timeout_at), first_sequence)
     WHERE ready_at < 9000000000000000000 AND last_sequence >= first_sequence;
 
 -- The deduplication IDs that FIFO queues have accepted recently. They outlive their messages, but not a purge.
@@ -603,7 +609,7 @@ FROM (
     UNION ALL
     SELECT provider, account, region, queue, retention_ms, group_name, dead_letters,
            fifo.queue_id, id, sent_at, visible_at, first_received_at, receive_count, source,
-           message_group, sequence, NULL::text COLLATE "C", body
+           message_group, sequence, CASE WHEN provider = 'OCI' THEN message_group END, body
     FROM fifo_delivery AS fifo
     JOIN recipient ON recipient.queue_id = fifo.queue_id AND recipient.consumer_group_id = fifo.consumer_group_id
 ) AS stored;

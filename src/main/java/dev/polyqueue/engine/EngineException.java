@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A failure that every API maps to an error response. It has no stack trace, because it is expected and not a bug. */
 public abstract sealed class EngineException extends RuntimeException
         permits AttemptNotRepeatableException,
+                ChannelBusyException,
                 OverloadedException,
                 QueueChangedException,
                 QueueNotFoundException,

@@ -170,6 +170,7 @@ class BackgroundMemoryIT {
                         plain.maximumMessageSize(),
                         new Redrive(dead.key().name(), 1),
                         plain.deduplicationScope(),
+                        plain.deduplicationWindow(),
                         fifo ? Bucketing.RECEIVE_STATE : Bucketing.PRIORITY));
         get(engine.messages.send(
                 source,

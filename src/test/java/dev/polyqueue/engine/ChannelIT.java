@@ -103,9 +103,11 @@ class ChannelIT {
         send(B, "b1");
         send(A, "a1");
         send(null, "n1");
-        assertThat(engine.queries.channels(queue, queue.primary())).containsExactly("a", "b");
+        assertThat(engine.queries.channels(queue, queue.primary(), null, "", 10))
+                .containsExactly("a", "b");
         engine.delete(queue, receive(A, 1).get(0).receipt(), ReceiptRule.LATEST);
-        assertThat(engine.queries.channels(queue, queue.primary())).containsExactly("b");
+        assertThat(engine.queries.channels(queue, queue.primary(), null, "", 10))
+                .containsExactly("b");
     }
 
     @Test

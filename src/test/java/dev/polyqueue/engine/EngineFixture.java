@@ -103,6 +103,10 @@ final class EngineFixture {
 
     /** A queue with channels and a dead-letter group. @param maxReceiveCount 0 for any number */
     Queue channelled(int maxReceiveCount) {
+        return channelled(QueueKind.STANDARD, maxReceiveCount);
+    }
+
+    Queue channelled(QueueKind kind, int maxReceiveCount) {
         QueueSettings settings = new QueueSettings(
                 Duration.ZERO,
                 Duration.ofSeconds(30),
@@ -110,11 +114,12 @@ final class EngineFixture {
                 Duration.ZERO,
                 1 << 20,
                 maxReceiveCount == 0 ? null : new Redrive(null, maxReceiveCount),
-                DeduplicationScope.QUEUE,
+                DeduplicationScope.MESSAGE_GROUP,
+                QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
                 Bucketing.CHANNEL);
         QueueDefinition definition = new QueueDefinition(settings, Map.of(), Map.of());
         ConsumerGroupDraft primary = new ConsumerGroupDraft(ConsumerGroup.PRIMARY, true, ConsumerGroupDefinition.ALL);
-        return queues.create(new QueueDraft(newKey(Provider.OCI), QueueKind.STANDARD, definition, primary))
+        return queues.create(new QueueDraft(newKey(Provider.OCI), kind, definition, primary))
                 .orElseThrow();
     }
 
@@ -131,6 +136,7 @@ final class EngineFixture {
                         plain.maximumMessageSize(),
                         redrive,
                         plain.deduplicationScope(),
+                        plain.deduplicationWindow(),
                         kind == QueueKind.FIFO ? Bucketing.RECEIVE_STATE : Bucketing.PRIORITY));
     }
 

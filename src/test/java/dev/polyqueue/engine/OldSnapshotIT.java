@@ -115,6 +115,7 @@ class OldSnapshotIT {
                         1 << 20,
                         null,
                         DeduplicationScope.QUEUE,
+                        QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
                         bucketing));
         lookAhead(queue);
         long before = lookAhead(queue);

@@ -266,6 +266,7 @@ class StandardQueueIT {
                 settings.maximumMessageSize(),
                 settings.redrive(),
                 settings.deduplicationScope(),
+                settings.deduplicationWindow(),
                 settings.bucketing());
     }
 
@@ -279,6 +280,7 @@ class StandardQueueIT {
                 settings.maximumMessageSize(),
                 settings.redrive(),
                 settings.deduplicationScope(),
+                settings.deduplicationWindow(),
                 Bucketing.PRIORITY);
     }
 }

@@ -240,7 +240,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
                 ++lastId, sent.body(), sent.attributes(), now, sent.priority(), sent.channel(), null, 0, null);
         long visibleAt = now + sent.delayMillis();
         groups.forEach(group -> messages.add(new Stored(message, group.id(), visibleAt)));
-        return new SentMessage(message.id(), 0, false, groups.isEmpty(), visibleAt);
+        return new SentMessage(message.id(), 0, false, groups.isEmpty(), message.sentAt(), visibleAt);
     }
 
     @Override

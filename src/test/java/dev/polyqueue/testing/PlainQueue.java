@@ -26,6 +26,7 @@ public final class PlainQueue {
             1 << 20,
             null,
             DeduplicationScope.QUEUE,
+            QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
             Bucketing.RECEIVE_STATE);
 
     private PlainQueue() {}
@@ -40,6 +41,7 @@ public final class PlainQueue {
                 SETTINGS.maximumMessageSize(),
                 redrive,
                 SETTINGS.deduplicationScope(),
+                SETTINGS.deduplicationWindow(),
                 SETTINGS.bucketing());
     }
 
@@ -53,6 +55,7 @@ public final class PlainQueue {
                 SETTINGS.maximumMessageSize(),
                 SETTINGS.redrive(),
                 SETTINGS.deduplicationScope(),
+                SETTINGS.deduplicationWindow(),
                 SETTINGS.bucketing());
     }
 
@@ -66,6 +69,7 @@ public final class PlainQueue {
                 SETTINGS.maximumMessageSize(),
                 SETTINGS.redrive(),
                 SETTINGS.deduplicationScope(),
+                SETTINGS.deduplicationWindow(),
                 bucketing);
     }
 

@@ -19,6 +19,11 @@ public final class OciErrors {
         return invalid(name + " must be from " + min + " to " + max + ", not " + value);
     }
 
+    /** @param remedy what the caller must change */
+    public static OciException noConsumerGroups(String remedy) {
+        return invalid("A FIFO queue has no consumer groups; " + remedy);
+    }
+
     public static OciException missing(String name) {
         return new OciException(400, "MissingParameter", "Missing required parameter: " + name);
     }
@@ -67,6 +72,14 @@ public final class OciErrors {
     /** The state of the resource forbids the operation; retrying does not help. */
     public static OciException conflict(String message) {
         return new OciException(409, "Conflict", message);
+    }
+
+    /** SDKs do not retry this. */
+    public static OciException channelBusy() {
+        return new OciException(
+                409,
+                "ChannelBusy",
+                "The channel has messages in flight; try again when all of them are deleted or visible again");
     }
 
     public static OciException invalidatedRetryToken() {

@@ -55,15 +55,17 @@ class BulkActionRunner {
      */
     BulkStep apply(Selection selection, List<MessagePosition> messages, long now, StepContext context) {
         Queue queue = selection.queue();
-        DestinationResolver destinations = context.destinations(queue, null);
+        boolean inDeadLetterGroup = selection.consumerGroup().isDeadLetterGroup();
+        DestinationResolver destinations =
+                context.destinations(queue, inDeadLetterGroup ? queue.key().name() : null);
         int consumerGroupId = selection.consumerGroup().id();
         BulkStep step = switch (selection.action()) {
             case DELETE -> step(messages, selected.delete(queue, consumerGroupId, messages, now));
             case RELEASE -> step(messages, selected.release(queue, consumerGroupId, messages, now));
             case REDRIVE ->
-                selection.consumerGroup().isDeadLetterGroup()
+                inDeadLetterGroup && !queue.isFifo()
                         ? returnToConsumerGroup(selection, messages, now)
-                        : redrive(queue, messages, destinations, now);
+                        : redrive(selection, messages, destinations, now);
         };
         if (!step.done().isEmpty()) {
             commitOrder.afterCommit(() -> report(selection, step, now));
@@ -83,7 +85,7 @@ class BulkActionRunner {
         return new BulkStep(done, List.of(), new BulkResult(done.size(), messages.size() - done.size(), 0));
     }
 
-    /** Returns messages from a dead-letter group to the consumer group that they came from. */
+    /** Returns messages from a standard queue's dead-letter group to the consumer group that they came from. */
     private BulkStep returnToConsumerGroup(Selection selection, List<MessagePosition> messages, long now) {
         Queue queue = selection.queue();
         Optional<ConsumerGroup> target =
@@ -102,16 +104,20 @@ class BulkActionRunner {
     }
 
     /** Processes only the first messages if all of them would be too large for one step. */
-    private BulkStep redrive(Queue queue, List<MessagePosition> messages, DestinationResolver destinations, long now) {
-        if (queue.isFifo()) {
+    private BulkStep redrive(
+            Selection selection, List<MessagePosition> messages, DestinationResolver destinations, long now) {
+        Queue queue = selection.queue();
+        ConsumerGroup from = selection.consumerGroup();
+        if (queue.isFifo()) { // with the destination, if that is in the same queue, so that the lock order holds
             messageGroups.lock(messages.stream()
-                    .map(message -> MessageGroupKey.of(queue, message.messageGroup()))
+                    .flatMap(message -> queue.allConsumerGroups().stream()
+                            .map(owner -> MessageGroupKey.of(queue, owner, message.messageGroup())))
                     .toList());
         }
         List<MoveCandidate> movable = new ArrayList<>();
         int withoutSource = 0;
         long bytes = 0;
-        for (MoveCandidate message : transfer.findMovable(queue, messages, now)) {
+        for (MoveCandidate message : transfer.findMovable(queue, from, messages, now)) {
             if (destinations.find(message.source()).isEmpty()) {
                 withoutSource++;
             } else if (!transfer.isTooLarge(message)) {
@@ -120,10 +126,10 @@ class BulkActionRunner {
             }
         }
         if (bytes > transfer.maxStepBytes() && messages.size() > 1) {
-            return redrive(queue, messages.subList(0, messages.size() / 2), destinations, now);
+            return redrive(selection, messages.subList(0, messages.size() / 2), destinations, now);
         }
         movable.sort(Comparator.comparingLong(message -> message.key().id()));
-        List<Moved> moved = transfer.move(queue, movable, destinations, now);
+        List<Moved> moved = transfer.move(queue, from, movable, destinations, now);
         Set<Long> done = moved.stream().map(Moved::id).collect(Collectors.toSet());
         return new BulkStep(
                 messages.stream().filter(message -> done.contains(message.id())).toList(),

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code CHANNEL} (OCI): a hash of the channel's name, or {@link #DEFAULT} for a message without a channel.
  * </ul>
  *
- * <p>FIFO queues have no buckets. Their receipts and positions contain {@link #DEFAULT}.
+ * <p>FIFO queues have no buckets. Their positions contain {@link #DEFAULT}, and so do their receipts, except that a
+ * channel's receipt has its hash, which tells whose receivers to wake.
  */
 public final class Buckets {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes user and system attributes
  * @param sentAt epoch milliseconds
  * @param priority 0 where unused
- * @param channel the channel that holds it, or null
+ * @param channel the channel that holds it, or null. On a FIFO queue, {@code messageGroup} takes its place
  * @param messageGroup set on FIFO queues, else null
  * @param sequence set on FIFO queues, else 0
  * @param deadLetterSource name of the queue that it was dead-lettered from, or null

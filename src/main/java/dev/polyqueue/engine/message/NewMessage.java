@@ -41,6 +41,12 @@ public record NewMessage(
         return new NewMessage(body, attributes, 0, 0, channel, null, null);
     }
 
+    /** A message for a FIFO queue whose message groups are channels. */
+    public static NewMessage inFifoChannel(
+            byte[] body, Attributes attributes, Channel channel, String deduplicationId) {
+        return new NewMessage(body, attributes, 0, 0, channel, channel.name(), deduplicationId);
+    }
+
     /** A copy with the given delay. */
     public NewMessage withDelay(long millis) {
         return new NewMessage(body, attributes, millis, priority, channel, messageGroup, deduplicationId);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param channel the only channel to receive from, or null for any
  * @param limit the maximum number of messages, at least 1
- * @param maxBytes on standard queues, the maximum stored size of their bodies and attributes. It must be at least twice
+ * @param maxBytes the maximum stored size of their bodies and attributes. It must be at least twice
  *     the size of the largest message, and the same for all receives of a queue
  * @param visibilityTimeoutMillis how long the messages stay hidden from other receivers
  * @param waitMillis how long to wait for the first message; 0 for no wait

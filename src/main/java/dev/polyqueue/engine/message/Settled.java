@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
  * The result of deleting a delivery or changing its visibility.
  *
  * @param receipt the new receipt after a visibility change, else null
+ * @param messageId the message's ID after a visibility change, else 0. A FIFO queue's receipt does not have it
  * @param late whether the message's row proves that the receive's visibility timeout had ended; see
  *     {@code Settlement.isLate}
  */
-public record Settled(Outcome outcome, @Nullable Receipt receipt, boolean late) {
+public record Settled(Outcome outcome, @Nullable Receipt receipt, long messageId, boolean late) {
 
     public enum Outcome {
         /** Done as asked. */
@@ -20,15 +21,19 @@ public record Settled(Outcome outcome, @Nullable Receipt receipt, boolean late) 
         STALE
     }
 
-    public static final Settled DONE = new Settled(Outcome.DONE, null, false);
-    public static final Settled GONE = new Settled(Outcome.GONE, null, false);
-    public static final Settled STALE = new Settled(Outcome.STALE, null, false);
+    public static final Settled DONE = new Settled(Outcome.DONE, null, 0, false);
+    public static final Settled GONE = new Settled(Outcome.GONE, null, 0, false);
+    public static final Settled STALE = new Settled(Outcome.STALE, null, 0, false);
 
     public static Settled moved(Receipt receipt) {
-        return new Settled(Outcome.DONE, receipt, false);
+        return moved(receipt, receipt.id());
+    }
+
+    public static Settled moved(Receipt receipt, long messageId) {
+        return new Settled(Outcome.DONE, receipt, messageId, false);
     }
 
     public Settled withLate(boolean isLate) {
-        return isLate == late ? this : new Settled(outcome, receipt, isLate);
+        return isLate == late ? this : new Settled(outcome, receipt, messageId, isLate);
     }
 }

@@ -99,6 +99,24 @@ public record Queue(
         return kind == QueueKind.FIFO;
     }
 
+    /**
+     * Whether it is an OCI FIFO queue, whose message groups are its channels. A receive gets messages of only one
+     * channel, and none while any message of that channel is in flight (OCI contract section 3.8).
+     */
+    public boolean hasFifoChannels() {
+        return isFifo() && settings().bucketing() == QueueSettings.Bucketing.CHANNEL;
+    }
+
+    /**
+     * Returns the end of a visibility timeout, in epoch milliseconds. In a FIFO channel, it ends no later than the
+     * message expires, because an expired message must not keep its channel busy.
+     */
+    public long hiddenUntil(long sentAt, long requested) {
+        return hasFifoChannels()
+                ? Math.min(requested, sentAt + settings().retention().toMillis())
+                : requested;
+    }
+
     /** Whether its messages can be dead-lettered or redriven to the given queue of the same provider. */
     public boolean mayMoveTo(Queue other) {
         return kind == other.kind || deadLetterPolicy().createsNewMessage();

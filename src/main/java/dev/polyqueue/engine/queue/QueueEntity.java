@@ -62,6 +62,8 @@ class QueueEntity {
     @Enumerated(EnumType.STRING)
     private DeduplicationScope deduplicationScope;
 
+    private long deduplicationMs;
+
     @Enumerated(EnumType.STRING)
     private Bucketing bucketing;
 
@@ -109,6 +111,7 @@ class QueueEntity {
         deadLetterQueue = redrive == null ? null : redrive.deadLetterQueue();
         maxReceiveCount = redrive == null ? null : redrive.maxReceiveCount();
         deduplicationScope = settings.deduplicationScope();
+        deduplicationMs = settings.deduplicationWindow().toMillis();
         bucketing = settings.bucketing();
         attributes = definition.attributes();
         tags = definition.tags();
@@ -167,6 +170,7 @@ class QueueEntity {
                 maximumMessageSize,
                 maxReceiveCount == null ? null : new Redrive(deadLetterQueue, maxReceiveCount),
                 deduplicationScope,
+                Duration.ofMillis(deduplicationMs),
                 bucketing);
         return new Queue(
                 id,

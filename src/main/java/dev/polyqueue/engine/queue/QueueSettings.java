@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param maximumMessageSize in bytes, enforced by the API
  * @param redrive the dead-letter settings, or null for none
  * @param deduplicationScope only used by FIFO queues
+ * @param deduplicationWindow how long a FIFO queue remembers a deduplication ID, counted from its first use
  * @param bucketing how messages are divided within a consumer group
  */
 public record QueueSettings(
@@ -24,7 +25,11 @@ public record QueueSettings(
         int maximumMessageSize,
         @Nullable Redrive redrive,
         DeduplicationScope deduplicationScope,
+        Duration deduplicationWindow,
         Bucketing bucketing) {
+
+    /** The window of all three APIs. Only OCI lets users choose another. */
+    public static final Duration DEFAULT_DEDUPLICATION_WINDOW = Duration.ofMinutes(5);
 
     public QueueSettings withRetention(Duration value) {
         return new QueueSettings(
@@ -35,6 +40,7 @@ public record QueueSettings(
                 maximumMessageSize,
                 redrive,
                 deduplicationScope,
+                deduplicationWindow,
                 bucketing);
     }
 
@@ -47,12 +53,21 @@ public record QueueSettings(
                 maximumMessageSize,
                 value,
                 deduplicationScope,
+                deduplicationWindow,
                 bucketing);
     }
 
-    public QueueSettings withDeduplicationScope(DeduplicationScope value) {
+    public QueueSettings withDeduplication(DeduplicationScope scope, Duration window) {
         return new QueueSettings(
-                delay, visibilityTimeout, retention, receiveWait, maximumMessageSize, redrive, value, bucketing);
+                delay,
+                visibilityTimeout,
+                retention,
+                receiveWait,
+                maximumMessageSize,
+                redrive,
+                scope,
+                window,
+                bucketing);
     }
 
     /** How the messages of a consumer group are divided into buckets. Each bucket is claimed separately. */

@@ -69,7 +69,7 @@ final class MessageMover {
             page = page(page.begin()); // read again, because earlier lock holders may have changed it
             chosen = choose(onlyGroups(locked, page), limit);
         }
-        List<Moved> moved = transfer.move(source, chosen, destinations, now);
+        List<Moved> moved = transfer.move(source, source.primary(), chosen, destinations, now);
         List<MoveCandidate> remaining = new ArrayList<>(page.movable());
         if (moved.size() == chosen.size()) {
             remaining.removeAll(Set.copyOf(chosen));

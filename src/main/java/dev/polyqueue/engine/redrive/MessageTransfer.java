@@ -17,6 +17,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.standard.NewDelivery;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MovableMessageRepository.Removed;
 import dev.polyqueue.engine.task.DestinationResolver;
@@ -74,18 +75,24 @@ public class MessageTransfer {
     }
 
     /** Returns those of the messages that are still at the given positions, and can be moved. */
-    public List<MoveCandidate> findMovable(Queue source, List<MessagePosition> messages, long now) {
-        return repository.findAt(source, messages, now);
+    public List<MoveCandidate> findMovable(Queue source, ConsumerGroup from, List<MessagePosition> messages, long now) {
+        return repository.findAt(source, from.id(), messages, now);
     }
 
     /**
      * Moves messages that all have a destination. The message groups of a FIFO queue must be locked. Leaves out
      * messages of a standard queue that others are receiving.
      *
+     * @param from the primary consumer group, or a FIFO queue's dead-letter group
      * @throws QueueChangedException if one of the queues is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
-    public List<Moved> move(Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
+    public List<Moved> move(
+            Queue source,
+            ConsumerGroup from,
+            List<MoveCandidate> messages,
+            DestinationResolver destinations,
+            long now) {
         List<Moved> moved;
         long bytes = messages.stream().mapToLong(MoveCandidate::bytes).sum();
         if (bytes > 0) {
@@ -97,7 +104,7 @@ public class MessageTransfer {
             } else if (source.deadLetterPolicy().createsNewMessage()) {
                 moved = moveToEitherKind(source, messages, destinations, now);
             } else if (source.isFifo()) {
-                moved = moveFifo(source, messages, destinations, now);
+                moved = moveFifo(source, from, messages, destinations, now);
             } else {
                 moved = moveStandard(source, messages, destinations, now);
             }
@@ -116,7 +123,7 @@ public class MessageTransfer {
     private List<Moved> moveToEitherKind(
             Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
         List<Message> removed = source.isFifo()
-                ? removeFifo(source, messages, now).stream()
+                ? removeFifo(source, source.primary(), messages, now).stream()
                         .map(FifoRow::message)
                         .toList()
                 : repository.remove(source, messages).stream()
@@ -145,28 +152,35 @@ public class MessageTransfer {
     }
 
     private List<Moved> moveFifo(
-            Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
+            Queue source,
+            ConsumerGroup from,
+            List<MoveCandidate> messages,
+            DestinationResolver destinations,
+            long now) {
         List<NewFifoDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
-        for (FifoRow row : removeFifo(source, messages, now)) {
-            Moved message = new Moved(
-                    row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
-            moved.add(message);
-            rows.add(NewFifoDelivery.redriven(row, message.destination(), message.newId(), now));
+        for (FifoRow row : removeFifo(source, from, messages, now)) {
+            Queue destination = destinations.find(row.source()).orElseThrow();
+            NewFifoDelivery redriven = NewFifoDelivery.redriven(row, destination, ids.next(), now);
+            moved.add(new Moved(row.id(), redriven.id(), destination));
+            rows.add(redriven);
         }
         fifo.append(rows);
         return moved;
     }
 
     /** Removes messages of locked message groups, and returns them in the order of their sequence numbers. */
-    private List<FifoRow> removeFifo(Queue source, List<MoveCandidate> messages, long now) {
+    private List<FifoRow> removeFifo(Queue source, ConsumerGroup from, List<MoveCandidate> messages, long now) {
         List<FifoRow> removed = fifo.remove(messages.stream()
                 .map(message -> FifoKey.of(
-                        source, message.key().messageGroup(), message.key().id()))
+                        source,
+                        from,
+                        message.key().messageGroup(),
+                        message.key().id()))
                 .toList());
         messageGroups.updateHeads(
                 removed.stream()
-                        .map(row -> MessageGroupKey.of(source, row.messageGroup()))
+                        .map(row -> MessageGroupKey.of(source, from, row.messageGroup()))
                         .toList(),
                 now);
         return removed;

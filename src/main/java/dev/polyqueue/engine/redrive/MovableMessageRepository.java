@@ -138,8 +138,7 @@ class MovableMessageRepository {
     }
 
     /** Returns those of the messages that are still at the given positions, and can be moved. */
-    List<MoveCandidate> findAt(Queue source, List<MessagePosition> messages, long now) {
-        int consumerGroupId = source.primary().id();
+    List<MoveCandidate> findAt(Queue source, int consumerGroupId, List<MessagePosition> messages, long now) {
         if (source.isFifo()) {
             return sql(FIND_AT_FIFO, source, messages)
                     .param("consumerGroupId", ints(messages, message -> consumerGroupId))

@@ -64,7 +64,9 @@ class AccountClockRepository {
                 AND consumer_group_id = ANY (:consumerGroups::int4[]) AND ${hasMessages(ready_at)}
               ORDER BY consumer_group_id, message_group FOR UPDATE)
             UPDATE fifo_message_group
-            SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now))
+            SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now)),
+                first_timeout_at = CASE WHEN first_timeout_at > :now THEN greatest(first_timeout_at - :lead, :now)
+                                        ELSE first_timeout_at END
             WHERE ${inShard(queue_id)}
               AND (consumer_group_id, message_group) IN (TABLE locked) AND ${hasMessages(ready_at)};
 

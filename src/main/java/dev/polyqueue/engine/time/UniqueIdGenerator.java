@@ -29,6 +29,11 @@ public final class UniqueIdGenerator {
         return (id >> (SERVER_BITS + COUNTER_BITS)) + EPOCH;
     }
 
+    /** An ID without its server number. It is below 2^53 and rises with the IDs, but two servers can share it. */
+    public static long tickOf(long id) {
+        return id >> (SERVER_BITS + COUNTER_BITS) << COUNTER_BITS | id & ((1 << COUNTER_BITS) - 1);
+    }
+
     public long next() {
         long floor = (clock.now() - EPOCH) << COUNTER_BITS;
         long tick = last.updateAndGet(previous -> Math.max(previous + 1, floor));

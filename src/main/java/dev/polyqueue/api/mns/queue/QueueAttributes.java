@@ -57,6 +57,7 @@ public record QueueAttributes(
                     Limits.MAX_MESSAGE_BYTES,
                     null,
                     DeduplicationScope.QUEUE,
+                    QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
                     Bucketing.PRIORITY),
             Map.of(LOGGING, XmlBinder.text(false)),
             Map.of());
@@ -103,6 +104,7 @@ public record QueueAttributes(
                         maximumMessageSize == null ? settings.maximumMessageSize() : maximumMessageSize,
                         settings.redrive(),
                         settings.deduplicationScope(),
+                        settings.deduplicationWindow(),
                         settings.bucketing()));
     }
 

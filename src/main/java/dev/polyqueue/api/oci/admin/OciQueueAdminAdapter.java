@@ -59,6 +59,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
             Map.entry("NotFound", 404),
             Map.entry("MethodNotAllowed", 405),
             Map.entry("InvalidatedRetryToken", 409),
+            Map.entry("ChannelBusy", 409),
             Map.entry("Conflict", 409),
             Map.entry("IncorrectState", 409),
             Map.entry("NoEtagMatch", 412),
@@ -185,7 +186,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
             entry.put("metadata", new MessageMetadata(message.channel(), properties));
         }
         try {
-            return reader.read(entry, PutMessagesDetailsEntry.class).toMessage(queue.settings());
+            return reader.read(entry, PutMessagesDetailsEntry.class).toMessage(new OciQueue(queue));
         } catch (OciException refused) {
             throw InvalidRequestException.refused(
                     refused.status(), refused.code(), String.valueOf(refused.getMessage()));

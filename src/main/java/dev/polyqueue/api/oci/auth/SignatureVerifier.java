@@ -4,7 +4,6 @@ import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyRing;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.time.Duration;
@@ -106,7 +105,7 @@ public final class SignatureVerifier {
             return;
         }
         String claimed = value(DIGEST, request);
-        String actual = Base64.getEncoder().encodeToString(sha256(request.body()));
+        String actual = Base64.getEncoder().encodeToString(OciDigests.sha256(request.body()));
         if (!claimed.equals(actual)) {
             throw new NotAuthenticatedException("The header " + DIGEST + " is " + claimed + ", but the SHA-256 of the "
                     + request.body().length + " bytes of the body is " + actual);
@@ -140,14 +139,6 @@ public final class SignatureVerifier {
                     "The header " + name + " is listed as signed, but missing in the request");
         }
         return value;
-    }
-
-    private static byte[] sha256(byte[] body) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(body);
-        } catch (GeneralSecurityException missingAlgorithm) {
-            throw new IllegalStateException(missingAlgorithm);
-        }
     }
 
     private static boolean isSignature(byte[] signature, PublicKey key, String signingString) {

@@ -110,6 +110,9 @@ public class ConsumerGroupService {
         if (queue.lifecycle().isDeleted(now)) {
             throw noRelatedQueue(queue.id());
         }
+        if (queue.isFifo()) {
+            throw OciErrors.noConsumerGroups("use a standard queue");
+        }
         if (!queue.supportsConsumerGroups()) {
             throw OciErrors.invalid("The queue does not have the capability " + QueueCapability.CONSUMER_GROUPS);
         }

@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message as a consumer receives it.
  *
+ * @param sequenceNumber on a FIFO queue, the message's place in its channel
  * @param receipt opaque. Valid until the message is delivered again
  */
 record GetMessage(
         long id,
+        @Nullable Long sequenceNumber,
         String content,
         String receipt,
         int deliveryCount,
@@ -27,6 +29,7 @@ record GetMessage(
         long expiry = queue.expiry(message.sentAt());
         return new GetMessage(
                 MessageIds.toApi(message.id()),
+                queue.isFifo() ? Long.valueOf(message.sequence()) : null,
                 new String(message.body(), StandardCharsets.UTF_8),
                 receipt,
                 delivery.receiveCount(),

@@ -3,7 +3,6 @@ package dev.polyqueue.api.oci.message;
 import dev.polyqueue.api.oci.validation.ChannelId;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Message;
 import jakarta.validation.constraints.NotEmpty;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +31,9 @@ public record MessageMetadata(
 
     /** Returns null if the message was sent without metadata. */
     static @Nullable MessageMetadata of(Message message) {
-        Channel channel = message.channel();
+        String channel = message.channel() == null
+                ? message.messageGroup()
+                : message.channel().name();
         List<Attribute> attributes = message.attributes().user();
         if (channel == null
                 && attributes.isEmpty()
@@ -41,7 +42,7 @@ public record MessageMetadata(
         }
         Map<String, String> properties = new LinkedHashMap<>();
         attributes.forEach(attribute -> properties.put(attribute.name(), attribute.text()));
-        return new MessageMetadata(channel == null ? null : channel.name(), properties.isEmpty() ? null : properties);
+        return new MessageMetadata(channel, properties.isEmpty() ? null : properties);
     }
 
     Attributes toAttributes() {

@@ -66,18 +66,21 @@ class OciMessageService {
                 throw OciErrors.invalid("Messages cannot be put into a dead-letter queue");
             }
             List<NewMessage> newMessages = details.messages().stream()
-                    .map(entry -> entry.toMessage(queue.settings()))
+                    .map(entry -> entry.toMessage(queue))
                     .toList();
+            if (queue.isFifo()
+                    && newMessages.stream().map(NewMessage::channel).distinct().count() > 1) {
+                throw OciErrors.invalid(
+                        "All messages of a request to a FIFO queue must have the same channelId; send one request for each channel");
+            }
             return messages.send(queue.engineQueue(), newMessages).thenApply(sent -> stored(queue, sent));
         });
     }
 
     private PutMessages stored(OciQueue queue, List<SentMessage> sent) {
         metrics.countPut(queue, sent);
-        return new PutMessages(sent.stream()
-                .map(message -> new PutMessage(
-                        MessageIds.toApi(message.id()), Instant.ofEpochMilli(queue.expiry(message.visibleAt()))))
-                .toList());
+        return new PutMessages(
+                sent.stream().map(message -> PutMessage.of(queue, message)).toList());
     }
 
     /** Delivers messages, and waits for the first one if necessary. */
@@ -154,7 +157,7 @@ class OciMessageService {
         long visibleAt = Math.min(
                 Math.max(receipt.visibleAt(), clocks.now(source.queue().account())),
                 source.queue().expiry(receipt.sentAt()));
-        return new UpdatedMessage(MessageIds.toApi(receipt.id()), Instant.ofEpochMilli(visibleAt));
+        return new UpdatedMessage(MessageIds.toApi(settled.messageId()), Instant.ofEpochMilli(visibleAt));
     }
 
     CompletableFuture<Void> delete(String queueId, @Nullable String consumerGroupId, String receipt, OciCaller caller) {

@@ -11,8 +11,6 @@ import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -59,23 +57,17 @@ class OciStatsService {
             int limit,
             @Nullable String page,
             OciCaller caller) {
-        String after = page == null ? null : lastChannel(page);
+        String after = page == null ? "" : lastChannel(page);
         OciConsumerGroup source = directory.openConsumerGroup(queueId, consumerGroupId, caller);
-        List<String> rest = queries.channels(source.engineQueue(), source.engineConsumerGroup()).stream()
-                .filter(name -> channelFilter == null || channelFilter.equals(name))
-                .dropWhile(name -> after != null && compare(name, after) <= 0)
-                .toList();
+        List<String> rest =
+                queries.channels(source.engineQueue(), source.engineConsumerGroup(), channelFilter, after, limit + 1);
         return Page.of(rest, limit, last -> PageToken.encode(TOKEN_PREFIX + last));
-    }
-
-    private static int compare(String left, String right) {
-        return Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The last channel of the previous page. */
     private static String lastChannel(String page) {
         String text = PageToken.decode(page);
-        if (text.length() <= TOKEN_PREFIX.length() || !text.startsWith(TOKEN_PREFIX)) {
+        if (text.length() <= TOKEN_PREFIX.length() || !text.startsWith(TOKEN_PREFIX) || text.indexOf(0) >= 0) {
             throw PageToken.invalidToken();
         }
         return text.substring(TOKEN_PREFIX.length());

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.oci.queue;
 
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
@@ -64,6 +66,13 @@ public record Capabilities(
 
     public boolean supportsConsumerGroups() {
         return types.contains(QueueCapability.CONSUMER_GROUPS);
+    }
+
+    /** @throws OciException if a FIFO queue cannot have these capabilities */
+    void checkSuitFifo() {
+        if (supportsConsumerGroups()) {
+            throw OciErrors.noConsumerGroups("remove the capability " + QueueCapability.CONSUMER_GROUPS);
+        }
     }
 
     /** The display name of a new primary consumer group. Terraform sends an empty one if none is set. */

@@ -2,6 +2,7 @@ package dev.polyqueue.api.oci.queue;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
@@ -22,6 +23,7 @@ import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.hibernate.validator.constraints.CodePointLength;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param displayName does not have to be unique
  * @param compartmentId any string
+ * @param queueType cannot be changed later. Default: STANDARD
  * @param retentionInSeconds cannot be changed later. Default: 86400
  * @param visibilityInSeconds how long a delivered message stays hidden. Default: 30
  * @param timeoutInSeconds how long GetMessages waits. Default: 30
@@ -42,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 public record CreateQueueDetails(
         @NotNull @DisplayName String displayName,
         @NotNull @Identifier String compartmentId,
+        @Nullable QueueType queueType,
+        @Nullable FifoQueueConfig fifoConfig,
         @Range(min = 10, max = 604_800) @Nullable Integer retentionInSeconds,
         @Range(min = 1, max = 43_200) @Nullable Integer visibilityInSeconds,
         @Range(min = 0, max = 30) @Nullable Integer timeoutInSeconds,
@@ -64,12 +69,15 @@ public record CreateQueueDetails(
             Capabilities.of(null).maxMessageBytes(),
             null,
             DeduplicationScope.QUEUE,
+            QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
             Bucketing.CHANNEL);
 
     /** The attributes that can also be changed later. */
     public UpdateQueueDetails asUpdate() {
         return new UpdateQueueDetails(
                 displayName,
+                null,
+                null,
                 visibilityInSeconds,
                 timeoutInSeconds,
                 deadLetterQueueDeliveryCount,
@@ -80,7 +88,11 @@ public record CreateQueueDetails(
                 definedTags);
     }
 
-    /** Returns the queue for the engine to create. */
+    /**
+     * Returns the queue for the engine to create.
+     *
+     * @throws OciException if a FIFO queue cannot have these settings or capabilities
+     */
     public QueueDraft toDraft(Ocid ocid, Work work) {
         ConsumerGroupDraft primary = new ConsumerGroupDraft(
                 ConsumerGroup.PRIMARY, true, Capabilities.of(capabilities).primaryConsumerGroup(work));
@@ -89,6 +101,13 @@ public record CreateQueueDetails(
         QueueSettings settings =
                 retentionInSeconds == null ? DEFAULTS : DEFAULTS.withRetention(Duration.ofSeconds(retentionInSeconds));
         QueueDefinition definition = asUpdate().applyTo(new QueueDefinition(settings, attributes, Map.of()));
-        return new QueueDraft(ocid.key(work.account()), QueueKind.STANDARD, definition, primary);
+        return queueType == QueueType.FIFO
+                ? new QueueDraft(ocid.key(work.account()), QueueKind.FIFO, asFifo(definition), primary)
+                : new QueueDraft(ocid.key(work.account()), QueueKind.STANDARD, definition, primary);
+    }
+
+    private QueueDefinition asFifo(QueueDefinition definition) {
+        Capabilities.of(capabilities).checkSuitFifo();
+        return Objects.requireNonNullElse(fifoConfig, FifoQueueConfig.NONE).applyTo(definition);
     }
 }

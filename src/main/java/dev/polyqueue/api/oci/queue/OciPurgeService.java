@@ -55,6 +55,7 @@ class OciPurgeService {
     /** Returns the OCID of the work request. */
     String purge(String queueId, PurgeQueueDetails details, Precondition precondition, OciCaller caller) {
         OciQueue target = directory.queue(queueId, caller);
+        target.checkMayNameConsumerGroup(details.consumerGroupId());
         Predicate<String> names = consumerGroupNames(target, details.consumerGroupId());
         Predicate<ConsumerGroup> chosen = consumerGroup -> details.purgeType().includes(consumerGroup, names);
         Futures.await(messages.moveDueDeadLetters(target.engineQueue())); // they no longer count as normal messages

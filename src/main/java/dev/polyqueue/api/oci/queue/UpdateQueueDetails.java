@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of UpdateQueue. Fields that are absent or null stay unchanged.
  *
+ * @param queueType may only repeat the queue's type
  * @param visibilityInSeconds how long a delivered message stays hidden
  * @param timeoutInSeconds how long GetMessages waits
  * @param deadLetterQueueDeliveryCount the number of deliveries after which a message becomes a dead letter. 0 means
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record UpdateQueueDetails(
         @DisplayName @Nullable String displayName,
+        @Nullable QueueType queueType,
+        @Nullable FifoQueueConfig fifoConfig,
         @Range(min = 1, max = 43_200) @Nullable Integer visibilityInSeconds,
         @Range(min = 0, max = 30) @Nullable Integer timeoutInSeconds,
         @Range(min = 0, max = 20) @Nullable Integer deadLetterQueueDeliveryCount,
@@ -53,11 +56,19 @@ public record UpdateQueueDetails(
     /**
      * Applies these attributes to a queue and its primary consumer group.
      *
-     * @throws OciException if the consumer group capability is removed while non-primary groups exist
+     * @throws OciException if the consumer group capability is removed while non-primary groups exist, or if the
+     *     queue's type rules out the change
      */
     public Revision revise(OciQueue before, Work work) {
-        Revision revision = Revision.of(before.engineQueue()).withDefinition(applyTo(before.definition()));
         Capabilities requested = Capabilities.of(capabilities);
+        FifoQueueConfig.checkRepeats("queueType", queueType, QueueType.ofQueue(before));
+        if (fifoConfig != null) {
+            fifoConfig.checkRepeats(before);
+        }
+        if (before.isFifo()) {
+            requested.checkSuitFifo();
+        }
+        Revision revision = Revision.of(before.engineQueue()).withDefinition(applyTo(before.definition()));
         if (capabilities == null || requested.supportsConsumerGroups() == before.supportsConsumerGroups()) {
             return revision;
         }
@@ -110,6 +121,7 @@ public record UpdateQueueDetails(
                         : Capabilities.of(capabilities).maxMessageBytes(),
                 redrive(before.redrive()),
                 before.deduplicationScope(),
+                before.deduplicationWindow(),
                 before.bucketing());
     }
 

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.oci.resource;
 
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -70,6 +72,22 @@ public record OciQueue(Queue engineQueue) implements OciResource {
         return names.isEmpty()
                 ? List.of()
                 : Stream.of(names.split(",")).map(QueueCapability::valueOf).toList();
+    }
+
+    public boolean isFifo() {
+        return engineQueue.isFifo();
+    }
+
+    /** Whether a message's content stands in for a missing deduplication ID. */
+    public boolean deduplicatesByContent() {
+        return Boolean.parseBoolean(attributes().get(ResourceAttributes.CONTENT_BASED_DEDUPLICATION));
+    }
+
+    /** @throws OciException if a request names any consumer group of a FIFO queue, even the primary one */
+    public void checkMayNameConsumerGroup(@Nullable String consumerGroupId) {
+        if (consumerGroupId != null && isFifo()) {
+            throw OciErrors.noConsumerGroups("leave out consumerGroupId");
+        }
     }
 
     public boolean supportsConsumerGroups() {

@@ -65,6 +65,7 @@ public class OciQueueDirectory {
      */
     public OciConsumerGroup openConsumerGroup(String queueId, @Nullable String consumerGroupId, OciCaller caller) {
         OciQueue queue = openQueue(queueId, caller);
+        queue.checkMayNameConsumerGroup(consumerGroupId);
         OciConsumerGroup consumerGroup = findConsumerGroupOf(queue, consumerGroupId)
                 .or(() -> queues.findAgain(queue.engineQueue()) // another server may have just created it
                         .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))

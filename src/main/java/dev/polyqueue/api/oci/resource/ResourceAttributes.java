@@ -13,6 +13,7 @@ public final class ResourceAttributes {
     public static final String CHANNEL_LIMIT = "channelConsumptionLimit";
     public static final String ENCRYPTION_KEY = "customEncryptionKeyId";
     public static final String CAPABILITIES = "capabilities";
+    public static final String CONTENT_BASED_DEDUPLICATION = "isContentBasedDedupEnabled";
 
     static final String DEFINED_TAGS = "definedTags";
     static final String ETAG = "etag";

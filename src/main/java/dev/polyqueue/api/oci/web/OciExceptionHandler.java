@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.web;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.validation.Violations;
+import dev.polyqueue.engine.ChannelBusyException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -57,6 +58,11 @@ class OciExceptionHandler {
     @ExceptionHandler(QueueNotFoundException.class)
     ResponseEntity<OciError> queueMissing() {
         return refused(OciErrors.notFound("the queue"));
+    }
+
+    @ExceptionHandler(ChannelBusyException.class)
+    ResponseEntity<OciError> channelBusy() {
+        return refused(OciErrors.channelBusy());
     }
 
     @ExceptionHandler(OverloadedException.class)

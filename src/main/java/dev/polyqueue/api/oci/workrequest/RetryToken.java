@@ -2,10 +2,8 @@ package dev.polyqueue.api.oci.workrequest;
 
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciJson;
+import dev.polyqueue.api.oci.auth.OciDigests;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,18 +21,10 @@ public record RetryToken(String tenancy, String value, String fingerprint) {
     public static @Nullable RetryToken of(@Nullable String header, Record details, OciCaller caller) {
         return header == null || header.isEmpty()
                 ? null
-                : new RetryToken(caller.tenancy(), header, sha256(OciJson.write(details)));
+                : new RetryToken(caller.tenancy(), header, OciDigests.sha256Hex(OciJson.write(details)));
     }
 
     Retry forOperation(OperationType operation) {
         return new Retry(operation + " " + tenancy, value, fingerprint);
-    }
-
-    private static String sha256(byte[] body) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -12,11 +12,11 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.move.DueDeadLetterService;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.ReceiveAttemptStore;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.search.NextVisibleFinder;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.PurgeStep;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.message.store.Attempt;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -24,6 +24,7 @@ import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.DeliveryStore;
 import dev.polyqueue.engine.message.store.JointWrite;
 import dev.polyqueue.engine.message.store.MessageStore;
+import dev.polyqueue.engine.message.store.PurgeStep;
 import dev.polyqueue.engine.message.store.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -61,6 +62,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final NextVisibleFinder nextVisible;
     private final ReceiveAttemptStore attempts;
     private final DeliveryRepository deliveries;
+    private final FifoDeliveryRepository fifoDeliveries;
     private final DueDeadLetterService dueDeadLetters;
     private final TransactionExecutor longTransactions;
     private final CommitOrder commitOrder;
@@ -75,6 +77,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             NextVisibleFinder nextVisible,
             ReceiveAttemptStore attempts,
             DeliveryRepository deliveries,
+            FifoDeliveryRepository fifoDeliveries,
             DueDeadLetterService dueDeadLetters,
             TransactionExecutor longTransactions,
             CommitOrder commitOrder,
@@ -87,6 +90,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.nextVisible = nextVisible;
         this.attempts = attempts;
         this.deliveries = deliveries;
+        this.fifoDeliveries = fifoDeliveries;
         this.dueDeadLetters = dueDeadLetters;
         this.longTransactions = longTransactions;
         this.commitOrder = commitOrder;
@@ -170,7 +174,9 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     public CompletableFuture<Boolean> purgeSome(
             Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
         return longTransactions.submit(() -> {
-            PurgeStep step = deliveries.purgeSome(queue, consumerGroups, channels);
+            PurgeStep step = queue.isFifo()
+                    ? fifoDeliveries.purgeSome(queue, consumerGroups, channels, clocks.now(queue.account()))
+                    : deliveries.purgeSome(queue, consumerGroups, channels);
             for (ConsumerGroup group : consumerGroups) {
                 List<Long> ids = step.ids().get(group.id());
                 if (ids != null) {

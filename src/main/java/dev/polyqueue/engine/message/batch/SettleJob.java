@@ -53,7 +53,10 @@ final class SettleJob extends MessageJob<List<Settled>> {
                         .map(change -> new Settlement(
                                 change.receipt(),
                                 rule,
-                                change.timeoutMillis(),
+                                Math.max(
+                                        0,
+                                        queue.hiddenUntil(change.receipt().sentAt(), now + change.timeoutMillis())
+                                                - now),
                                 change.takesBackReceive(),
                                 keepsPosition(change),
                                 now));

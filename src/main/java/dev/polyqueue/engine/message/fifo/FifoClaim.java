@@ -1,12 +1,14 @@
 package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.deadletter.ExhaustedMessage;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository.ChannelState;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -17,8 +19,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * the first message. They all go to the same receiver, which continues with the next message group if it wants more. On
  * the way, the claim deletes expired messages, and hands those that were received too often to the
  * {@link DeadLetterSink}.
+ *
+ * <p>In OCI, a message group is a channel. Each receiver gets messages of only one, and can name it. The claim needs no
+ * rule for busy channels, because their {@code ready_at} lies ahead until their last message has left flight.
  */
 final class FifoClaim {
 
@@ -38,9 +45,9 @@ final class FifoClaim {
     private final DeadLetterSink deadLetters;
     private final ClaimRequest request;
     private final long now;
-    private final long hiddenUntil;
     private final long maxBytes;
     private final long maxMessageBytes;
+    private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
     private @Nullable DeadLetterRoute route;
     private boolean targetBusy;
 
@@ -56,8 +63,7 @@ final class FifoClaim {
         this.messageGroups = messageGroups;
         this.deadLetters = deadLetters;
         this.now = now;
-        this.hiddenUntil = now + request.visibilityTimeoutMillis();
-        this.maxBytes = maxBytes;
+        this.maxBytes = Math.min(maxBytes, request.maxBytes());
         this.maxMessageBytes = maxMessageBytes;
         this.route = deadLetters.route(request.queue(), request.consumerGroup());
         this.request = route == null || deadLetters.isOpen(route) ? request : request.skippingExhausted(route);
@@ -65,37 +71,71 @@ final class FifoClaim {
     }
 
     ClaimResult run(WatermarkCache watermarks) {
-        Scan scan = watermarks.begin(request, Buckets.DEFAULT);
-        List<Ready> ready = messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
+        Channel channel = request.channel();
+        return channel == null ? fromAnyGroup(watermarks.begin(request, Buckets.DEFAULT)) : fromChannel(channel);
+    }
+
+    private ClaimResult fromAnyGroup(Scan scan) {
+        int wanted = inChannels() ? request.limits().length : request.total();
+        List<Ready> ready = messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, wanted));
         if (ready.isEmpty()) {
             scan.foundNothing(now);
             return ClaimResult.empty(request);
         }
         scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
+        Plan plan = carryOut(ready, () -> messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS));
+        long expiredUntil = request.queue().expiredUntil(now);
+        if (!plan.expired.isEmpty() && plan.ready.get(0).readyAt() > expiredUntil) {
+            scan.found(expiredUntil, 0, now); // where groups with more expired messages are now
+        }
+        return result(plan, !mayHaveMoreGroups(plan.ready));
+    }
+
+    /** Serves only the first receiver. The next claim tells the others that the channel is busy. */
+    private ClaimResult fromChannel(Channel channel) {
+        ChannelState state = messageGroups.lockChannel(request, channel, now).orElse(null);
+        if (state == null) {
+            return ClaimResult.empty(request);
+        }
+        Ready locked = state.locked();
+        if (locked == null) {
+            return state.busy() ? ClaimResult.CHANNEL_BUSY : ClaimResult.STALLED;
+        }
+        Plan plan = carryOut(List.of(locked), () -> List.of(locked));
+        return result(plan, plan.headsByReceiver.isEmpty());
+    }
+
+    /**
+     * Delivers, deletes and moves the first messages of locked message groups.
+     *
+     * @param lockMore locks these groups and any further ones
+     */
+    private Plan carryOut(List<Ready> locked, Supplier<List<Ready>> lockMore) {
         int perMessageGroup =
                 onePerMessageGroup() ? 1 : Arrays.stream(request.limits()).max().orElseThrow();
+        List<Ready> ready = locked;
         List<Head> heads = deliveries.heads(request, ready, perMessageGroup);
         if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head) || isTooLarge(head))) {
             // There may be many more such messages, so look further.
-            ready = messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS);
+            ready = lockMore.get();
             heads = deliveries.heads(request, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
         Plan plan = new Plan(ready, heads);
         if (!plan.exhausted.isEmpty() && !deadLetter(plan.exhausted)) {
             plan = new Plan(ready, heads);
         }
-        deliveries.delete(keys(plan.expired));
-        List<List<Delivery>> deliveriesByReceiver = claim(plan);
-        long expiredUntil = request.queue().expiredUntil(now);
-        messageGroups.updateHeads(plan.shortened, now, expiredUntil);
-        if (!plan.expired.isEmpty() && ready.get(0).readyAt() > expiredUntil) {
-            scan.found(expiredUntil, 0, now); // where groups with more expired messages are now
-        }
-        boolean exhaustive = !plan.stopped() && !mayHaveMoreGroups(ready);
-        while (exhaustive && deliveriesByReceiver.size() < request.limits().length) {
+        deliveries.delete(plan.expired.stream().map(Head::key).toList());
+        claim(plan);
+        messageGroups.updateHeads(plan.shortened, now, request.queue().expiredUntil(now));
+        return plan;
+    }
+
+    /** @param nothingLeft whether the receivers without messages could get none from groups that the plan lacks */
+    private ClaimResult result(Plan plan, boolean nothingLeft) {
+        while (nothingLeft && !plan.stopped() && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), plan.exhausted.size());
+        return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), plan.exhausted.size(), false);
     }
 
     /**
@@ -120,21 +160,28 @@ final class FifoClaim {
         return target == LockResult.LOCKED;
     }
 
-    private List<List<Delivery>> claim(Plan plan) {
-        List<FifoKey> keys =
-                keys(plan.headsByReceiver.stream().flatMap(List::stream).toList());
-        Map<Long, Delivery> claimed = new HashMap<>();
+    private void claim(Plan plan) {
+        List<Head> heads = plan.headsByReceiver.stream().flatMap(List::stream).toList();
+        Map<Long, FifoRow> claimed = new HashMap<>();
         messageGroups.setHeads(plan.visited);
-        deliveries.claim(keys, now, hiddenUntil).forEach(row -> claimed.put(row.id(), delivery(row)));
-        List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
-        plan.headsByReceiver.forEach(forReceiver -> deliveriesByReceiver.add(forReceiver.stream()
-                .map(head -> Objects.requireNonNull(claimed.get(head.id())))
-                .toList()));
-        return deliveriesByReceiver;
+        deliveries.claim(heads, now, this::hiddenUntil).forEach(row -> claimed.put(row.id(), row));
+        for (List<Head> forReceiver : plan.headsByReceiver) {
+            int bucket = inChannels()
+                    ? Channel.named(forReceiver.get(0).key().messageGroup()).bucket()
+                    : Buckets.DEFAULT;
+            deliveriesByReceiver.add(forReceiver.stream()
+                    .map(head -> Objects.requireNonNull(claimed.get(head.id())))
+                    .map(row -> request.delivery(row.message(), bucket, row.receiveCount(), row.firstReceivedAt(), now))
+                    .toList());
+        }
     }
 
-    private Delivery delivery(FifoRow row) {
-        return request.delivery(row.message(), Buckets.DEFAULT, row.receiveCount(), row.firstReceivedAt(), now);
+    private long hiddenUntil(Head head) {
+        return request.hiddenUntil(head.sentAt(), now);
+    }
+
+    private boolean inChannels() {
+        return request.queue().hasFifoChannels();
     }
 
     private boolean onePerMessageGroup() {
@@ -155,16 +202,14 @@ final class FifoClaim {
         return head.bytes() > maxMessageBytes;
     }
 
-    private static List<FifoKey> keys(List<Head> heads) {
-        return heads.stream().map(Head::key).toList();
-    }
-
     private static List<Long> ids(List<Head> heads) {
         return heads.stream().map(Head::id).toList();
     }
 
     /** Decides, without any statement, what happens to the first messages of the locked message groups. */
     private final class Plan {
+
+        final List<Ready> ready;
 
         /** The messages for each receiver that gets any. */
         final List<List<Head>> headsByReceiver = new ArrayList<>();
@@ -183,6 +228,7 @@ final class FifoClaim {
         private boolean full;
 
         Plan(List<Ready> ready, List<Head> heads) {
+            this.ready = ready;
             Map<String, List<Head>> byGroup = heads.stream()
                     .collect(Collectors.groupingBy(head -> head.key().messageGroup()));
             int[] limits = request.limits();
@@ -194,7 +240,7 @@ final class FifoClaim {
                         byGroup.getOrDefault(group.group().name(), List.of()),
                         forReceiver,
                         limits[headsByReceiver.size()]);
-                if (forReceiver.size() == limits[headsByReceiver.size()]) {
+                if (inChannels() ? !forReceiver.isEmpty() : forReceiver.size() == limits[headsByReceiver.size()]) {
                     headsByReceiver.add(forReceiver);
                     forReceiver = new ArrayList<>();
                 }
@@ -212,12 +258,23 @@ final class FifoClaim {
                 shortened.add(group.group());
             }
             if (!heads.isEmpty()) {
-                Head first = heads.get(0);
-                long readyAt = forReceiver.size() > taken ? hiddenUntil : Math.max(now, first.visibleAt());
-                long lastSeen = heads.get(heads.size() - 1).key().sequence();
-                visited.add(new NewHead(
-                        group.group(), group.version(), readyAt, first.key().sequence(), lastSeen));
+                visited.add(newHead(group, heads, forReceiver.subList(taken, forReceiver.size())));
             }
+        }
+
+        private NewHead newHead(Ready group, List<Head> heads, List<Head> taken) {
+            Head first = heads.get(0);
+            LongSummaryStatistics timeouts =
+                    taken.stream().mapToLong(FifoClaim.this::hiddenUntil).summaryStatistics();
+            // In a channel, each later change reads the messages up to the last one seen, so that must stay close.
+            List<Head> seen = inChannels() ? taken : heads;
+            return new NewHead(
+                    group.group(),
+                    group.version(),
+                    taken.isEmpty() ? Math.max(now, first.visibleAt()) : timeouts.getMax(),
+                    first.key().sequence(),
+                    seen.isEmpty() ? 0 : seen.get(seen.size() - 1).key().sequence(),
+                    inChannels() && !taken.isEmpty() ? Long.valueOf(timeouts.getMin()) : null);
         }
 
         private void take(List<Head> group, List<Head> forReceiver, int limit) {

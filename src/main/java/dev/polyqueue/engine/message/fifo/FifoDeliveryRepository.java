@@ -8,6 +8,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
@@ -15,7 +16,10 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
+import dev.polyqueue.engine.message.store.PurgeStep;
 import dev.polyqueue.engine.message.store.Settlement;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -26,7 +30,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -38,7 +44,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class FifoDeliveryRepository {
 
-    private static final long DEDUPLICATION_MILLIS = 300_000;
+    private static final int MAX_PURGED_PER_STEP = 1_000;
 
     /** Stands for the time in a receipt that stays valid when the visibility is changed. */
     private static final long ANY_TIME = 0;
@@ -73,11 +79,11 @@ public class FifoDeliveryRepository {
 
     /** Finds the message that holds each deduplication ID. The lateral {@code LIMIT} forces one index lookup per ID. */
     private static final String ORIGINALS = MessageSql.expand("""
-            SELECT duplicate.position, original.id, original.sequence
+            SELECT duplicate.position, original.id, original.sequence, original.expires_at
             FROM unnest(:consumerGroupId::int4[], :scope::text[], :deduplication::text[])
                  WITH ORDINALITY AS duplicate(consumer_group_id, scope, deduplication, position)
             CROSS JOIN LATERAL (
-              SELECT id, sequence FROM fifo_deduplication
+              SELECT id, sequence, expires_at FROM fifo_deduplication
               WHERE ${inPartition(queue_id)} AND consumer_group_id = duplicate.consumer_group_id
                 AND scope = duplicate.scope AND deduplication = duplicate.deduplication
               LIMIT 1) AS original
@@ -103,45 +109,47 @@ public class FifoDeliveryRepository {
     /** Hides messages of locked message groups, raises their receive count, and returns them. */
     private static final String CLAIM = MessageSql.expand("""
             UPDATE fifo_delivery AS message
-            SET visible_at = :hiddenUntil, receive_count = receive_count + 1,
+            SET visible_at = key.hidden_until, receive_count = receive_count + 1,
                 first_received_at = coalesce(first_received_at, :now)
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
-                 AS key(queue_id, consumer_group_id, message_group, sequence)
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                        :hiddenUntil::int8[])
+                 AS key(queue_id, consumer_group_id, message_group, sequence, hidden_until)
             WHERE ${fifoMessageIsAt(key)}
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """);
 
     /**
-     * Deletes messages whose receipt is still valid: the message is hidden, and has not been received again. In MNS, it
-     * must also be hidden until exactly the time in the receipt.
+     * Deletes messages whose receipt is still valid: the message has not been received again, and is hidden beyond
+     * {@code hidden_after}. In MNS, it must also be hidden until exactly the time in the receipt.
      */
-    private static final String DELETE_IN_FLIGHT = MessageSql.expand("""
+    private static final String DELETE_RECEIVED = MessageSql.expand("""
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                         :receives::int4[], :visibleAt::int8[], :now::int8[])
-                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now)
+                         :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[])
+                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, hidden_after)
             WHERE ${fifoMessageIsAt(key)}
-              AND message.receive_count = key.receives AND message.visible_at > key.now
+              AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
               AND key.visible_at IN (${anyTime}, message.visible_at)
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
                       message.receive_count, key.visible_at
             """, Map.of("anyTime", ANY_TIME));
 
-    /** Changes the visibility of the messages that {@link #DELETE_IN_FLIGHT} would find. */
-    private static final String HIDE_IN_FLIGHT = MessageSql.expand("""
+    /** Changes the visibility of the messages that {@link #DELETE_RECEIVED} would find. */
+    private static final String HIDE_RECEIVED = MessageSql.expand("""
             UPDATE fifo_delivery AS message
             SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
                 first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                        :receives::int4[], :visibleAt::int8[], :now::int8[], :hiddenUntil::int8[], :takesBack::bool[])
-                 AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until,
-                        takes_back)
+                        :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[], :hiddenUntil::int8[],
+                        :takesBack::bool[])
+                 AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, hidden_after,
+                        hidden_until, takes_back)
             WHERE ${fifoMessageIsAt(key)}
-              AND message.receive_count = key.receives AND message.visible_at > key.now
+              AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
               AND key.visible_at IN (${anyTime}, message.visible_at)
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
-                      key.receives AS receive_count, key.visible_at
+                      key.receives AS receive_count, key.visible_at, message.id
             """, Map.of("anyTime", ANY_TIME));
 
     private static final String DELETE = MessageSql.expand("""
@@ -164,11 +172,42 @@ public class FifoDeliveryRepository {
             JOIN fifo_delivery AS message ON ${fifoMessageIsAt(key)}
             """);
 
+    /** Deletes some messages of locked message groups. */
+    private static final String PURGE = MessageSql.expand("""
+            DELETE FROM fifo_delivery WHERE queue_id = :queueId AND ctid = ANY (ARRAY(
+              SELECT next.row_id
+              FROM unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS purged(consumer_group_id, message_group)
+              CROSS JOIN LATERAL (
+                SELECT ctid AS row_id FROM fifo_delivery
+                WHERE queue_id = :queueId AND consumer_group_id = purged.consumer_group_id
+                  AND message_group = purged.message_group
+                ORDER BY sequence LIMIT :limit) AS next
+              LIMIT :limit))
+            RETURNING consumer_group_id, id
+            """);
+
+    /** Deletes some deduplication IDs of locked message groups. */
+    private static final String PURGE_DEDUPLICATION_IDS = MessageSql.expand("""
+            DELETE FROM fifo_deduplication WHERE queue_id = :queueId AND ctid = ANY (ARRAY(
+              SELECT next.row_id
+              FROM unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS purged(consumer_group_id, message_group)
+              CROSS JOIN LATERAL (
+                SELECT ctid AS row_id FROM fifo_deduplication
+                WHERE queue_id = :queueId AND consumer_group_id = purged.consumer_group_id
+                  AND scope = purged.message_group
+                ORDER BY deduplication LIMIT :limit) AS next
+              LIMIT :limit))
+            """);
+
     /** @param visibleAt epoch milliseconds */
     record Visibility(long visibleAt, int receiveCount) {}
 
-    /** The message that was accepted with a deduplication ID. */
-    record Original(long id, long sequence) {}
+    /**
+     * The message that was accepted with a deduplication ID.
+     *
+     * @param expiresAt epoch milliseconds from which the ID is free again
+     */
+    record Original(long id, long sequence, long expiresAt) {}
 
     /**
      * One of the first messages of a message group.
@@ -211,7 +250,19 @@ public class FifoDeliveryRepository {
      * IDs.
      */
     public void append(List<NewFifoDelivery> rows) {
-        append(messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList(), List.of()), rows);
+        append(lock(rows), rows);
+    }
+
+    /**
+     * Like {@link #append(List)}, but the messages keep their sequence numbers, and so can go in front of others. They
+     * must be sorted by these numbers, which their message groups must not have.
+     */
+    public void insertInSequence(List<NewFifoDelivery> rows) {
+        store(lock(rows), rows);
+    }
+
+    private MessageGroupLocks lock(List<NewFifoDelivery> rows) {
+        return messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList(), List.of());
     }
 
     /**
@@ -222,21 +273,28 @@ public class FifoDeliveryRepository {
      */
     Map<Long, Long> append(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
         List<NewFifoDelivery> accepted = withoutDuplicates(assignSequences(locks, rows));
-        Map<Long, Long> sequences = new HashMap<>();
+        store(locks, accepted);
+        return accepted.stream().collect(Collectors.toMap(NewFifoDelivery::id, NewFifoDelivery::sequence));
+    }
+
+    private void store(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
         List<NewHead> heads = new ArrayList<>();
-        for (NewFifoDelivery row : accepted) {
+        for (NewFifoDelivery row : rows) {
             Tail tail = locks.tail(row.group());
-            if (tail.empty()) {
+            long first = tail.firstSequence();
+            long readyAt = tail.empty() ? row.visibleAt() : tail.readyAt();
+            if (tail.empty() || row.sequence() < first) {
+                first = row.sequence();
                 // A new row gets a higher version than any deleted row of this group that PostgreSQL still keeps.
                 long version = tail.version() == 0 ? row.sequence() : tail.version();
-                heads.add(new NewHead(row.group(), version, row.visibleAt(), row.sequence(), 0));
+                heads.add(new NewHead(row.group(), version, readyAt, first, 0, null));
             }
-            locks.setTail(row.group(), new Tail(tail.version(), row.sequence(), false));
-            sequences.put(row.id(), row.sequence());
+            locks.setTail(
+                    row.group(),
+                    new Tail(tail.version(), Math.max(tail.sequence(), row.sequence()), false, first, readyAt));
         }
-        split(accepted).forEach(this::insert);
+        split(rows).forEach(this::insert);
         messageGroups.setHeads(heads);
-        return sequences;
     }
 
     /**
@@ -259,17 +317,20 @@ public class FifoDeliveryRepository {
     /** Takes the deduplication IDs that are free, and returns the messages that are not duplicates. */
     private List<NewFifoDelivery> withoutDuplicates(List<NewFifoDelivery> rows) {
         Set<Long> admitted = new HashSet<>();
-        List<NewFifoDelivery> withIds =
-                rows.stream().filter(row -> row.deduplicationId() != null).toList();
-        for (QueuePartition<NewFifoDelivery> part : split(withIds)) {
-            admitted.addAll(withRows(TAKE_DEDUPLICATION_IDS, part)
-                    .param("scope", texts(part.rows(), NewFifoDelivery::scope))
-                    .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
-                    .param("expiresAt", longs(part.rows(), row -> row.sentAt() + DEDUPLICATION_MILLIS))
-                    .param("window", DEDUPLICATION_MILLIS)
-                    .query((row, n) -> row.getLong("id"))
-                    .list());
-        }
+        Map<Long, List<NewFifoDelivery>> byWindow = rows.stream()
+                .filter(row -> row.deduplicationId() != null)
+                .collect(Collectors.groupingBy(NewFifoDelivery::deduplicationMillis));
+        byWindow.forEach((window, withIds) -> {
+            for (QueuePartition<NewFifoDelivery> part : split(withIds)) {
+                admitted.addAll(withRows(TAKE_DEDUPLICATION_IDS, part)
+                        .param("scope", texts(part.rows(), NewFifoDelivery::scope))
+                        .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
+                        .param("expiresAt", longs(part.rows(), row -> row.sentAt() + window))
+                        .param("window", window)
+                        .query((row, n) -> row.getLong("id"))
+                        .list());
+            }
+        });
         return rows.stream()
                 .filter(row -> row.deduplicationId() == null || admitted.contains(row.id()))
                 .toList();
@@ -304,7 +365,7 @@ public class FifoDeliveryRepository {
                     .query(row -> {
                         originals.put(
                                 part.rows().get(row.getInt("position") - 1),
-                                new Original(row.getLong("id"), row.getLong("sequence")));
+                                new Original(row.getLong("id"), row.getLong("sequence"), row.getLong("expires_at")));
                     });
         }
         return originals;
@@ -331,11 +392,14 @@ public class FifoDeliveryRepository {
     }
 
     /** Hides messages, raises their receive count, and returns them in any order. */
-    List<FifoRow> claim(List<FifoKey> keys, long now, long hiddenUntil) {
+    List<FifoRow> claim(List<Head> heads, long now, ToLongFunction<Head> hiddenUntil) {
         List<FifoRow> claimed = new ArrayList<>();
-        for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
-            claimed.addAll(withKeys(CLAIM, part)
-                    .param("hiddenUntil", hiddenUntil)
+        for (QueuePartition<Head> part :
+                distribution.split(heads, head -> head.key().queueId())) {
+            claimed.addAll(withKeys(
+                            part.sql(jdbc, CLAIM),
+                            part.rows().stream().map(Head::key).toList())
+                    .param("hiddenUntil", longs(part.rows(), hiddenUntil))
                     .param("now", now)
                     .query(FifoRow::read)
                     .list());
@@ -344,26 +408,27 @@ public class FifoDeliveryRepository {
     }
 
     /** Deletes the messages whose receipts are still valid, and returns those receives. */
-    Set<Received> deleteInFlight(Collection<Settlement> deletions) {
+    Set<Received> deleteReceived(Collection<Settlement> deletions) {
         Set<Received> deleted = new HashSet<>();
         for (QueuePartition<Settlement> part :
                 distribution.split(deletions, each -> each.receipt().queueId())) {
             deleted.addAll(
-                    withReceipts(DELETE_IN_FLIGHT, part).query(Received::read).list());
+                    withReceipts(DELETE_RECEIVED, part).query(Received::read).list());
         }
         return deleted;
     }
 
-    /** Changes the visibility of the messages whose receipts are still valid, and returns those receives. */
-    Set<Received> hideInFlight(Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil) {
-        Set<Received> hidden = new HashSet<>();
+    /** Changes the visibility of the messages whose receipts are still valid, and returns their IDs by receive. */
+    Map<Received, Long> hideReceived(Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil) {
+        Map<Received, Long> hidden = new HashMap<>();
         for (QueuePartition<Settlement> part :
                 distribution.split(changes, each -> each.receipt().queueId())) {
-            hidden.addAll(withReceipts(HIDE_IN_FLIGHT, part)
+            withReceipts(HIDE_RECEIVED, part)
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
                     .param("takesBack", booleans(part.rows(), Settlement::takesBackReceive))
-                    .query(Received::read)
-                    .list());
+                    .query(row -> {
+                        hidden.put(Received.read(row, 0), row.getLong("id"));
+                    });
         }
         return hidden;
     }
@@ -383,6 +448,32 @@ public class FifoDeliveryRepository {
         }
         removed.sort(Comparator.comparingLong(FifoRow::sequence));
         return removed;
+    }
+
+    /**
+     * Deletes some messages of the given channels from the given consumer groups. Like the purge of a whole queue, it
+     * also forgets their deduplication IDs.
+     */
+    public PurgeStep purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels, long now) {
+        List<MessageGroupKey> groups = consumerGroups.stream()
+                .flatMap(owner -> channels.stream().map(channel -> MessageGroupKey.of(queue, owner, channel.name())))
+                .distinct()
+                .toList();
+        messageGroups.lock(groups);
+        Function<String, StatementSpec> purge = sql -> jdbc.sql(sql)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
+                .param("messageGroup", texts(groups, MessageGroupKey::name))
+                .param("limit", MAX_PURGED_PER_STEP);
+        Map<Integer, List<Long>> ids = new HashMap<>();
+        purge.apply(PURGE).query(row -> {
+            ids.computeIfAbsent(row.getInt("consumer_group_id"), owner -> new ArrayList<>())
+                    .add(row.getLong("id"));
+        });
+        int messages = ids.values().stream().mapToInt(List::size).sum();
+        int deduplicationIds = purge.apply(PURGE_DEDUPLICATION_IDS).update();
+        messageGroups.updateHeads(groups, now);
+        return new PurgeStep(ids, Math.max(messages, deduplicationIds) < MAX_PURGED_PER_STEP);
     }
 
     /** Finds the messages that exist, in flight or not. */
@@ -415,7 +506,9 @@ public class FifoDeliveryRepository {
         return withKeys(part.sql(jdbc, sql), keys)
                 .param("receives", ints(rows, each -> each.receipt().receiveCount()))
                 .param("visibleAt", longs(rows, each -> Received.of(each).visibleAt()))
-                .param("now", longs(rows, Settlement::now));
+                .param(
+                        "hiddenAfter",
+                        longs(rows, each -> each.rule() == ReceiptRule.LATEST ? Long.MIN_VALUE : each.now()));
     }
 
     private StatementSpec withKeys(String sql, QueuePartition<FifoKey> part) {

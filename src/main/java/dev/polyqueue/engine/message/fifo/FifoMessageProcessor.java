@@ -101,25 +101,27 @@ public class FifoMessageProcessor {
             if (sequence == null) {
                 usedBefore.add(key);
             } else {
-                originals.put(key, new Original(row.id(), sequence));
+                originals.put(key, new Original(row.id(), sequence, row.sentAt() + row.deduplicationMillis()));
             }
         });
         originals.putAll(deliveries.originals(usedBefore));
         return rows.stream()
                 .map(row -> {
-                    Original original = row.deduplicationId() == null
-                            ? new Original(row.id(), Objects.requireNonNull(sequences.get(row.id())))
-                            : Objects.requireNonNull(originals.get(row.deduplicationKey()));
-                    return new SentMessage(
-                            original.id(), original.sequence(), original.id() != row.id(), false, row.visibleAt());
+                    Long sequence = sequences.get(row.id());
+                    if (sequence != null) {
+                        return new SentMessage(row.id(), sequence, false, false, row.sentAt(), row.visibleAt());
+                    }
+                    Original original = Objects.requireNonNull(originals.get(row.deduplicationKey()));
+                    long sentAt = original.expiresAt() - row.deduplicationMillis();
+                    return new SentMessage(original.id(), original.sequence(), true, false, sentAt, row.visibleAt());
                 })
                 .toList();
     }
 
     /**
      * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive
-     * keeps the message in flight. Of several changes with the same receipt, the last one counts, or with
-     * {@link ReceiptRule#ONCE} the first.
+     * keeps the message in flight, or with {@link ReceiptRule#LATEST} until the next receive. Of several changes with
+     * the same receipt, the last one counts, or with {@link ReceiptRule#ONCE} the first.
      */
     public List<Settled> settle(List<Settlement> settlements) {
         Map<Received, Settlement> changes = new HashMap<>();
@@ -130,19 +132,28 @@ public class FifoMessageProcessor {
                     .merge(Received.of(each), each, (first, last) -> isOnce(last) ? first : last);
             times.put(MessageGroupKey.of(each.receipt()), each.now());
         }
-        Set<Received> hidden = deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil);
-        Set<Received> deleted = deliveries.deleteInFlight(deletions.values());
+        Map<FifoKey, Visibility> before = deliveries.existing(settlements.stream()
+                .filter(each ->
+                        each.rule() == ReceiptRule.LATEST && each.receipt().visibleAt() <= each.now())
+                .map(each -> FifoKey.of(each.receipt()))
+                .toList()); // these can succeed although they are late
+        Map<Received, Long> hidden = deliveries.hideReceived(changes.values(), Settlement::hiddenUntil);
+        Set<Received> deleted = deliveries.deleteReceived(deletions.values());
         messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)));
 
         Map<Settlement, Settled> done = new IdentityHashMap<>();
         List<FifoKey> missed = new ArrayList<>();
         for (Settlement each : settlements) {
             Received received = Received.of(each);
+            boolean late = isLate(each, before.get(received.key()));
             if (each.deletes() && deleted.remove(received)) {
-                done.put(each, Settled.DONE);
-            } else if (!each.deletes() && (isOnce(each) ? hidden.remove(received) : hidden.contains(received))) {
+                done.put(each, Settled.DONE.withLate(late));
+            } else if (!each.deletes() && hidden.containsKey(received)) {
+                long id = Objects.requireNonNull(isOnce(each) ? hidden.remove(received) : hidden.get(received));
                 long until = Objects.requireNonNull(changes.get(received)).hiddenUntil();
-                done.put(each, Settled.moved(each.receipt().hiddenUntil(until)));
+                done.put(
+                        each,
+                        Settled.moved(each.receipt().hiddenUntil(until), id).withLate(late));
             } else {
                 missed.add(received.key());
             }
@@ -154,9 +165,11 @@ public class FifoMessageProcessor {
     }
 
     private static Settled refused(Settlement settlement, @Nullable Visibility row) {
-        return row == null
-                ? Settled.GONE
-                : Settled.STALE.withLate(settlement.isLate(row.visibleAt(), row.receiveCount()));
+        return row == null ? Settled.GONE : Settled.STALE.withLate(isLate(settlement, row));
+    }
+
+    private static boolean isLate(Settlement settlement, @Nullable Visibility row) {
+        return row != null && settlement.isLate(row.visibleAt(), row.receiveCount());
     }
 
     private static boolean isOnce(Settlement settlement) {

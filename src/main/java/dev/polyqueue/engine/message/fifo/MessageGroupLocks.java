@@ -16,10 +16,11 @@ public final class MessageGroupLocks {
      *
      * @param version the version of the group's row when it was locked, or 0 if it had no row
      * @param sequence later messages must get a higher sequence number than this
+     * @param firstSequence like {@code readyAt}, the value in the group's row; meaningless if the group is empty
      */
-    record Tail(long version, long sequence, boolean empty) {
+    record Tail(long version, long sequence, boolean empty, long firstSequence, long readyAt) {
 
-        static final Tail NONE = new Tail(0, 0, true);
+        static final Tail NONE = new Tail(0, 0, true, 0, 0);
     }
 
     private final Map<Integer, Long> queueVersions;

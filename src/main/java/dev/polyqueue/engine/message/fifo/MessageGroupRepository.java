@@ -7,20 +7,25 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -67,7 +72,7 @@ public class MessageGroupRepository {
      * decides whether the group is empty.
      */
     private static final String LOCK = MessageSql.expand("""
-            SELECT wanted.position, latest.version, latest.last_sequence,
+            SELECT wanted.position, latest.version, latest.ready_at, latest.first_sequence, latest.last_sequence,
                    CASE WHEN wanted.appending AND ${hasMessages(latest.ready_at)} THEN (
                      SELECT sequence FROM fifo_delivery
                      WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id
@@ -130,18 +135,51 @@ public class MessageGroupRepository {
             """, Map.of("anyReceives", ClaimRequest.ANY_RECEIVES));
 
     /**
+     * Replaces {@link #LOCK_READY} if the receivers name a channel. It returns no row if the channel is empty. If it
+     * is not busy, its row is locked, unless another transaction has locked it or has changed it since this statement's
+     * snapshot. So the check and the claim are one step.
+     *
+     * <p>It reads the messages, because {@code ready_at} also lies ahead if another server has only just put one.
+     */
+    private static final String LOCK_CHANNEL = MessageSql.expand("""
+            ${holdShard}
+            SELECT channel.busy, locked.*
+            FROM (
+              SELECT version, EXISTS (
+                SELECT 1 FROM fifo_delivery
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+                  AND sequence BETWEEN latest.first_sequence AND ${lastReceived(latest)}
+                  AND receive_count > previous_receives AND visible_at > :now) AS busy
+              FROM (
+                SELECT * FROM fifo_message_group
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+                ORDER BY version DESC LIMIT 1) AS latest
+              WHERE ${hasMessages(ready_at)}
+                AND EXISTS (SELECT 1 FROM active_consumer_group
+                            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+              LIMIT 1) AS channel
+            LEFT JOIN LATERAL (
+              SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+                AND version = channel.version AND NOT channel.busy
+              FOR UPDATE SKIP LOCKED) AS locked ON true
+            """);
+
+    /**
      * Stores the first message of locked message groups. The caller passes the version that it has locked, so an
      * existing row conflicts and is updated, and a missing row is created.
      */
     private static final String SET_HEADS = """
             INSERT INTO fifo_message_group AS known
-              (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence)
+              (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence,
+               first_timeout_at)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
                     unnest(:version::int8[]), unnest(:readyAt::int8[]), unnest(:firstSequence::int8[]),
-                    unnest(:lastSequence::int8[]))
+                    unnest(:lastSequence::int8[]), unnest(:firstTimeoutAt::int8[]))
             ON CONFLICT (consumer_group_id, message_group, version, queue_id) DO UPDATE
               SET version = known.version + 1, ready_at = EXCLUDED.ready_at, first_sequence = EXCLUDED.first_sequence,
-                  last_sequence = greatest(known.last_sequence, EXCLUDED.last_sequence)
+                  last_sequence = greatest(known.last_sequence, EXCLUDED.last_sequence),
+                  first_timeout_at = coalesce(EXCLUDED.first_timeout_at, known.first_timeout_at)
             """;
 
     /**
@@ -150,6 +188,7 @@ public class MessageGroupRepository {
      *
      * <ul>
      *   <li>the marker for an empty group, if the last message has just gone;
+     *   <li>in OCI, the time when the last visibility timeout ends, if any message is in flight;
      *   <li>the time when the first message becomes visible, if it is hidden;
      *   <li>one retention period ago, if it has expired too. The background expiry finds its groups that way;
      *   <li>now, if the first message is visible, and the group was blocked or had another first message. This puts the
@@ -159,9 +198,10 @@ public class MessageGroupRepository {
     private static final String UPDATE_HEADS = MessageSql.expand("""
             WITH head AS MATERIALIZED (
               SELECT latest.queue_id, changed.consumer_group_id, changed.message_group, latest.version,
-                     coalesce(message.sequence, latest.first_sequence) AS sequence,
+                     coalesce(message.sequence, latest.first_sequence) AS sequence, received.first_timeout_at,
                      CASE WHEN message.sequence IS NULL AND ${hasMessages(latest.ready_at)}
                             THEN ${emptySince(changed.now)}
+                          WHEN received.last_timeout_at > changed.now THEN received.last_timeout_at
                           WHEN message.visible_at > changed.now THEN message.visible_at
                           WHEN message.sent_at <= :expiredUntil THEN :expiredUntil
                           WHEN message.sequence IS NOT NULL
@@ -171,7 +211,8 @@ public class MessageGroupRepository {
               FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :now::int8[])
                    AS changed(consumer_group_id, message_group, now)
               CROSS JOIN LATERAL (
-                SELECT queue_id, version, ready_at, first_sequence FROM fifo_message_group
+                SELECT queue_id, version, ready_at, first_sequence, last_sequence, first_timeout_at
+                FROM fifo_message_group
                 WHERE ${inPartition(queue_id)} AND consumer_group_id = changed.consumer_group_id
                   AND message_group = changed.message_group
                 ORDER BY version DESC LIMIT 1) AS latest
@@ -179,15 +220,23 @@ public class MessageGroupRepository {
                 SELECT sequence, visible_at, sent_at FROM fifo_delivery
                 WHERE ${inPartition(queue_id)} AND consumer_group_id = changed.consumer_group_id
                   AND message_group = changed.message_group AND sequence >= latest.first_sequence
-                ORDER BY sequence LIMIT 1) AS message ON true)
+                ORDER BY sequence LIMIT 1) AS message ON true
+              CROSS JOIN LATERAL (
+                SELECT min(visible_at) AS first_timeout_at, max(visible_at) AS last_timeout_at FROM fifo_delivery
+                WHERE latest.first_timeout_at IS NOT NULL
+                  AND ${inPartition(queue_id)} AND consumer_group_id = changed.consumer_group_id
+                  AND message_group = changed.message_group
+                  AND sequence BETWEEN message.sequence AND latest.last_sequence
+                  AND receive_count > previous_receives) AS received)
             UPDATE fifo_message_group
-            SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence
+            SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence,
+                first_timeout_at = head.first_timeout_at
             FROM head
             WHERE ${inPartition(fifo_message_group.queue_id)} AND fifo_message_group.queue_id = head.queue_id
               AND fifo_message_group.consumer_group_id = head.consumer_group_id
               AND fifo_message_group.message_group = head.message_group AND fifo_message_group.version = head.version
-              AND (head.next_ready_at, head.sequence)
-                  <> (fifo_message_group.ready_at, fifo_message_group.first_sequence)
+              AND (head.next_ready_at, head.sequence, head.first_timeout_at) IS DISTINCT FROM
+                  (fifo_message_group.ready_at, fifo_message_group.first_sequence, fifo_message_group.first_timeout_at)
             """);
 
     /**
@@ -200,13 +249,28 @@ public class MessageGroupRepository {
     record Ready(MessageGroupKey group, long version, long readyAt, long firstSequence) {}
 
     /**
+     * A FIFO channel that has messages.
+     *
+     * @param busy whether any of them is in flight
+     * @param locked null if it is busy, or if another transaction is changing it
+     */
+    record ChannelState(boolean busy, @Nullable Ready locked) {}
+
+    /**
      * The first message of a locked message group, after a change.
      *
      * @param version the current version of the group's row, or the version with which to create the row
      * @param readyAt epoch milliseconds from which the first message is visible
      * @param lastSequence the highest sequence number that a receive has just seen, else 0
+     * @param firstTimeoutAt after a receive from a FIFO channel, when its first visibility timeout ends; else null
      */
-    record NewHead(MessageGroupKey group, long version, long readyAt, long firstSequence, long lastSequence) {}
+    record NewHead(
+            MessageGroupKey group,
+            long version,
+            long readyAt,
+            long firstSequence,
+            long lastSequence,
+            @Nullable Long firstTimeoutAt) {}
 
     private final JdbcClient jdbc;
     private final Distribution distribution;
@@ -272,7 +336,9 @@ public class MessageGroupRepository {
                             new Tail(
                                     row.getLong("version"),
                                     Math.max(row.getLong("last_sequence"), lastMessage),
-                                    lastMessage == 0));
+                                    lastMessage == 0,
+                                    row.getLong("first_sequence"),
+                                    row.getLong("ready_at")));
                 });
         return tails;
     }
@@ -298,22 +364,37 @@ public class MessageGroupRepository {
      * Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first.
      */
     List<Ready> lockReady(ClaimRequest request, Scan scan, long now, int limit) {
-        long queueId = request.queue().id();
-        int consumerGroupId = request.consumerGroup().id();
         return jdbc.sql(LOCK_READY)
-                .param("queueId", queueId)
-                .param("consumerGroupId", consumerGroupId)
+                .param("queueId", request.queue().id())
+                .param("consumerGroupId", request.consumerGroup().id())
                 .param("startReadyAt", scan.startVisibleAt())
                 .param("startSequence", scan.startId())
                 .param("maxReceives", request.maxReceives())
                 .param("now", now)
                 .param("limit", limit)
-                .query((row, n) -> new Ready(
-                        new MessageGroupKey(queueId, consumerGroupId, row.getString("message_group")),
-                        row.getLong("version"),
-                        row.getLong("ready_at"),
-                        row.getLong("first_sequence")))
+                .query((row, n) -> ready(request, row))
                 .list();
+    }
+
+    /** Locks a FIFO channel unless it is busy, and does not wait. Returns empty if it has no messages. */
+    Optional<ChannelState> lockChannel(ClaimRequest request, Channel channel, long now) {
+        return jdbc.sql(LOCK_CHANNEL)
+                .param("queueId", request.queue().id())
+                .param("consumerGroupId", request.consumerGroup().id())
+                .param("messageGroup", channel.name())
+                .param("now", now)
+                .query((row, n) -> new ChannelState(
+                        row.getBoolean("busy"), row.getString("message_group") == null ? null : ready(request, row)))
+                .optional();
+    }
+
+    private static Ready ready(ClaimRequest request, ResultSet row) throws SQLException {
+        return new Ready(
+                new MessageGroupKey(
+                        request.queue().id(), request.consumerGroup().id(), row.getString("message_group")),
+                row.getLong("version"),
+                row.getLong("ready_at"),
+                row.getLong("first_sequence"));
     }
 
     /** Updates the rows of locked message groups after their messages have changed. */
@@ -357,6 +438,9 @@ public class MessageGroupRepository {
                     .param("readyAt", longs(rows, NewHead::readyAt))
                     .param("firstSequence", longs(rows, NewHead::firstSequence))
                     .param("lastSequence", longs(rows, NewHead::lastSequence))
+                    .param(
+                            "firstTimeoutAt",
+                            rows.stream().map(NewHead::firstTimeoutAt).toArray(Long[]::new))
                     .update();
         }
     }

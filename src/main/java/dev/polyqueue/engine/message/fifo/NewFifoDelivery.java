@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the message group if deduplication IDs are unique within it, else empty
  * @param deduplicationId null for messages that are never duplicates, such as moved ones
+ * @param deduplicationMillis how long the deduplication ID stays in use
  * @param sequence the proposed sequence number, which is raised if the message group has already reached it
  * @param sentAt the current time of the queue's account; may be earlier if there is no deduplication ID
  * @param receives how often it was received from the queues that it comes from
@@ -24,6 +26,7 @@ public record NewFifoDelivery(
         MessageGroupKey group,
         String scope,
         @Nullable String deduplicationId,
+        long deduplicationMillis,
         long visibleAt,
         long id,
         long sequence,
@@ -47,9 +50,10 @@ public record NewFifoDelivery(
                 group,
                 perMessageGroup ? group.name() : WHOLE_QUEUE,
                 message.deduplicationId(),
+                routed.queue().settings().deduplicationWindow().toMillis(),
                 now + message.delayMillis(),
                 id,
-                id,
+                sequence(routed.queue(), id),
                 now,
                 NO_RECEIVES,
                 NEVER,
@@ -58,11 +62,33 @@ public record NewFifoDelivery(
                 message.body());
     }
 
-    /** A message that returns from a dead-letter queue, as a new one. */
-    public static NewFifoDelivery redriven(FifoRow row, Queue destination, long id, long now) {
+    /** OCI's sequence numbers are JSON numbers, so they stay below 2^53, where JavaScript would round them. */
+    private static long sequence(Queue queue, long freshId) {
+        return queue.hasFifoChannels() ? UniqueIdGenerator.tickOf(freshId) : freshId;
+    }
+
+    /**
+     * A message that returns from the dead letters, to the end of its message group.
+     *
+     * @param freshId gives it a sequence number, and becomes its ID unless it returns within an OCI queue
+     */
+    public static NewFifoDelivery redriven(FifoRow row, Queue destination, long freshId, long now) {
+        long id = destination.hasFifoChannels() ? row.id() : freshId;
         MessageGroupKey group = MessageGroupKey.of(destination, row.messageGroup());
         return new NewFifoDelivery(
-                group, WHOLE_QUEUE, null, now, id, id, now, NO_RECEIVES, NEVER, null, row.attributes(), row.body());
+                group,
+                WHOLE_QUEUE,
+                null,
+                0,
+                now,
+                id,
+                sequence(destination, freshId),
+                now,
+                NO_RECEIVES,
+                NEVER,
+                null,
+                row.attributes(),
+                row.body());
     }
 
     /** A message that its API has rewritten for another queue, as MNS does with dead letters. It is visible at once. */
@@ -70,19 +96,32 @@ public record NewFifoDelivery(
             MessageGroupKey group, NewMessage message, long id, long sentAt, @Nullable String source, long now) {
         byte[] attributes = PackedAttributes.pack(message.attributes());
         return new NewFifoDelivery(
-                group, WHOLE_QUEUE, null, now, id, id, sentAt, NO_RECEIVES, NEVER, source, attributes, message.body());
+                group,
+                WHOLE_QUEUE,
+                null,
+                0,
+                now,
+                id,
+                id,
+                sentAt,
+                NO_RECEIVES,
+                NEVER,
+                source,
+                attributes,
+                message.body());
     }
 
-    /** A message in the dead-letter queue, where it is visible at once and counts as newly sent. */
+    /** A dead letter, which is visible at once. In SQS it counts as newly sent, while in OCI it expires as before. */
     public static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
         return new NewFifoDelivery(
                 new MessageGroupKey(target.queue().id(), target.consumerGroupId(), row.messageGroup()),
                 WHOLE_QUEUE,
                 null,
+                0,
                 now,
                 row.id(),
                 row.sequence(),
-                now,
+                target.queue().hasFifoChannels() ? row.sentAt() : now,
                 row.receiveCount(),
                 row.firstReceivedAt(),
                 target.source(),
@@ -95,6 +134,7 @@ public record NewFifoDelivery(
                 group,
                 scope,
                 deduplicationId,
+                deduplicationMillis,
                 visibleAt,
                 id,
                 newSequence,

@@ -56,7 +56,7 @@ public class ReceiveAttemptStore {
         List<Settlement> changes = receipts.stream()
                 .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, false, now))
                 .toList();
-        deliveries.hideInFlight(changes, change -> now + timeoutMillis);
+        deliveries.hideReceived(changes, change -> now + timeoutMillis);
         messageGroups.updateHeads(keys, now);
         attempts.save(queueId, consumerGroupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
         // With the original receipts, so that the receipt handles stay the same.

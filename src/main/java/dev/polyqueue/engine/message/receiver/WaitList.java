@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.receiver;
 
+import dev.polyqueue.engine.ChannelBusyException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>One rule decides when they are served.</b> A receiver is <i>due</i> when it arrives, and again after each
  * wake-up. While any is due, claims run one at a time, for those that have waited longest. If a claim leaves a receiver
  * empty, there are no more messages, so all that were due when it began go to sleep. A receiver is answered when it has
- * messages, or when it has been to sleep and its wait is over.
+ * messages, or when it has been to sleep and its wait is over. A busy FIFO channel fails those that have not slept.
  *
  * <p>Each arrival and each wake-up is one <i>tick</i> of a counter, which tells what happened before a claim began and
  * what happened after. Futures are completed, and the store is called, only outside the lock.
@@ -293,10 +294,14 @@ final class WaitList {
     private void endClaim(@Nullable ClaimResult result, @Nullable Throwable failure) {
         try {
             Claim ended = currentClaim();
-            if (result != null) {
-                deliver(ended, result);
-            } else {
+            if (result == null) {
                 fail(ended, EngineException.causeOf(Objects.requireNonNull(failure)));
+            } else if (result.channelBusy()) {
+                failNewReceivers(ended, new ChannelBusyException());
+                sleep(ended);
+                lookAhead(ended.startedAt);
+            } else {
+                deliver(ended, result);
             }
         } catch (RuntimeException bug) {
             log.error("Cannot respond to the receivers waiting on a claim", bug);
@@ -356,12 +361,16 @@ final class WaitList {
      */
     private void fail(Claim ended, Throwable failure) {
         if (!(failure instanceof QueueChangedException)) {
-            removeReceivers(receiver -> receiver.arrival <= ended.tick && !hasSlept(receiver))
-                    .forEach(receiver -> receiver.answer.completeExceptionally(failure));
+            failNewReceivers(ended, failure);
         }
         keepVisibleSince(ended);
         sleep(ended);
         wakeAlarm.setNoLaterThan(clock.now() + RETRY_AFTER_FAILURE_MILLIS);
+    }
+
+    private void failNewReceivers(Claim ended, Throwable failure) {
+        removeReceivers(receiver -> receiver.arrival <= ended.tick && !hasSlept(receiver))
+                .forEach(receiver -> receiver.answer.completeExceptionally(failure));
     }
 
     /** Leaves it to the next claim to lower the watermarks, because this one may not have read anything. */

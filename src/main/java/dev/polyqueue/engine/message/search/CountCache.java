@@ -145,7 +145,7 @@ class CountCache {
                 ? new MessageCounts(0, repository.countInFlight(queue.id(), key.consumerGroupId, now, expired), 0)
                 : repository.count(queue, key.consumerGroupId, key.channel, now, exact ? expired : 0);
         long size = key.scope == Scope.ALL_WITH_SIZE
-                ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired)
+                ? repository.size(queue, key.consumerGroupId, key.channel, expired)
                 : -1;
         long validUntil = COUNT_PACING.nextRunAt(startedAt, System.nanoTime());
         return new Count(counted, size, startedAt, validUntil);

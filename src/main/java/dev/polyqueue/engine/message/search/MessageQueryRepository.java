@@ -38,14 +38,21 @@ class MessageQueryRepository {
     private static final String NEXT_VISIBLE = MessageSql.expand("""
             SELECT waiting.position, min(next.visible_at) AS visible_at
             FROM unnest(:position::int4[], :consumerGroupId::int4[], :bucketing::text[], :bucket::int4[],
-                        :after::int8[], :until::int8[])
-                 AS waiting(position, consumer_group_id, bucketing, bucket, after, until)
+                        :channel::text[], :after::int8[], :until::int8[])
+                 AS waiting(position, consumer_group_id, bucketing, bucket, channel, after, until)
             CROSS JOIN LATERAL (
               (SELECT ready_at AS visible_at FROM fifo_message_group
                WHERE ${inShard(queue_id)} AND waiting.bucketing = 'FIFO'
                  AND consumer_group_id = waiting.consumer_group_id
                  AND ready_at > waiting.after AND ready_at <= waiting.until AND ${hasMessages(ready_at)}
                ORDER BY ready_at LIMIT 1)
+              UNION ALL
+              (SELECT ready_at FROM (
+                 SELECT ready_at FROM fifo_message_group
+                 WHERE ${inShard(queue_id)} AND waiting.bucketing = 'FIFO_CHANNEL'
+                   AND consumer_group_id = waiting.consumer_group_id AND message_group = waiting.channel
+                 ORDER BY version DESC LIMIT 1) AS latest
+               WHERE ready_at > waiting.after AND ready_at <= waiting.until)
               UNION ALL
               (SELECT earliest.visible_at
                FROM (
@@ -54,7 +61,7 @@ class MessageQueryRepository {
                  UNION ALL
                  SELECT generate_series(1, ${maxPriority}) WHERE waiting.bucketing = 'PRIORITY'
                  UNION ALL
-                 SELECT waiting.bucket WHERE waiting.bucketing <> 'FIFO'
+                 SELECT waiting.bucket WHERE waiting.bucketing NOT IN ('FIFO', 'FIFO_CHANNEL')
                  UNION ALL
                  SELECT channels.bucket
                  FROM ${channelBuckets(${inShard(queue_id)} AND consumer_group_id = waiting.consumer_group_id)}
@@ -80,8 +87,21 @@ class MessageQueryRepository {
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
                 AND visible_at > :sentAfter AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
-            WHERE next.channel IS NOT NULL ORDER BY next.channel
+            WHERE next.channel > :after AND (:channel::text IS NULL OR next.channel = :channel)
+            ORDER BY next.channel LIMIT :limit
             """);
+
+    /** Like {@link #CHANNELS}. A channel has an unexpired message if its last one has not expired. */
+    private static final String FIFO_CHANNELS = """
+            SELECT message_group AS channel FROM fifo_message_group AS known
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND message_group > :after AND message_group BETWEEN coalesce(:channel::text, '') AND :last
+              AND (SELECT sent_at FROM fifo_delivery
+                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                     AND message_group = known.message_group AND sequence >= known.first_sequence
+                   ORDER BY sequence DESC LIMIT 1) > :sentAfter
+            ORDER BY message_group LIMIT :limit
+            """;
 
     /**
      * Reads the first visible messages of each bucket, and keeps the first ones in the order of a claim. Going bucket
@@ -211,13 +231,18 @@ class MessageQueryRepository {
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;
 
+    private static final String COUNT_FIFO_CHANNEL = COUNT_FIFO + "AND message_group = :channel";
+
     /**
      * Adds up the sizes of bodies and user attributes. Bytes 2 to 5 of the packed attributes hold the size of the user
      * attributes (see {@link PackedAttributes}); the detour through hexadecimal turns them into an integer.
      */
-    private static final String SIZE = """
+    private static final String SUM_OF_SIZES = """
             SELECT coalesce(sum(octet_length(body) + CASE WHEN attributes IS NULL THEN 0
                      ELSE ('x' || encode(substring(attributes FROM 2 FOR 4), 'hex'))::bit(32)::int END), 0) AS bytes
+            """;
+
+    private static final String SIZE = SUM_OF_SIZES + """
             FROM (
               SELECT coalesce(delivery.body, payload.body) AS body,
                      coalesce(delivery.attributes, payload.attributes) AS attributes
@@ -227,6 +252,13 @@ class MessageQueryRepository {
                 AND delivery.sent_at > :sentAfter
                 AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
             """;
+
+    private static final String SIZE_FIFO = SUM_OF_SIZES + """
+            FROM fifo_delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
+            """;
+
+    private static final String SIZE_FIFO_CHANNEL = SIZE_FIFO + "AND message_group = :channel";
 
     private final JdbcClient jdbc;
     private final long maxMessageBytes;
@@ -257,6 +289,7 @@ class MessageQueryRepository {
                                 window -> window.channel() == null
                                         ? Buckets.DEFAULT
                                         : window.channel().bucket()))
+                .param("channel", texts(windows, window -> nameOf(window.channel())))
                 .param("after", longs(windows, VisibilityWindow::after))
                 .param("until", longs(windows, VisibilityWindow::until))
                 .query((row, n) -> new NextVisible(row.getInt("position"), row.getLong("visible_at")))
@@ -265,16 +298,26 @@ class MessageQueryRepository {
 
     private static String bucketing(VisibilityWindow window) {
         if (window.queue().isFifo()) {
-            return "FIFO";
+            return window.channel() == null ? "FIFO" : "FIFO_CHANNEL";
         }
         Bucketing bucketing = window.queue().settings().bucketing();
         return bucketing == Bucketing.CHANNEL && window.channel() == null ? "ANY_CHANNEL" : bucketing.name();
     }
 
-    /** The names of the channels that have messages sent after the given time, in code point order. */
-    List<String> channels(long queueId, int consumerGroupId, long sentAfter) {
-        return jdbc.sql(CHANNELS)
-                .param("queueId", queueId)
+    private static @Nullable String nameOf(@Nullable Channel channel) {
+        return channel == null ? null : channel.name();
+    }
+
+    /** See {@link MessageQueryService#channels}. Messages sent at {@code sentAfter} or earlier have expired. */
+    List<String> channels(
+            Queue queue, int consumerGroupId, @Nullable String only, String after, int limit, long sentAfter) {
+        StatementSpec select = queue.isFifo()
+                ? jdbc.sql(FIFO_CHANNELS).param("last", only == null ? MessageSearchRepository.LAST_GROUP : only)
+                : jdbc.sql(CHANNELS);
+        return select.param("queueId", queue.id())
+                .param("channel", only)
+                .param("after", after)
+                .param("limit", limit)
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .query((row, n) -> row.getString("channel"))
@@ -344,7 +387,7 @@ class MessageQueryRepository {
     MessageCounts count(Queue queue, int consumerGroupId, @Nullable Channel channel, long now, long sentAfter) {
         StatementSpec count;
         if (queue.isFifo()) {
-            count = jdbc.sql(COUNT_FIFO).param("sentAfter", sentAfter);
+            count = inFifo(COUNT_FIFO, COUNT_FIFO_CHANNEL, channel).param("sentAfter", sentAfter);
         } else if (channel != null) {
             count = jdbc.sql(COUNT_CHANNEL)
                     .param("sentAfter", sentAfter)
@@ -377,15 +420,21 @@ class MessageQueryRepository {
     }
 
     /** The size in bytes of the bodies and user attributes of messages sent after the given time. */
-    long size(long queueId, int consumerGroupId, @Nullable Channel channel, long sentAfter) {
-        return jdbc.sql(SIZE)
-                .param("queueId", queueId)
+    long size(Queue queue, int consumerGroupId, @Nullable Channel channel, long sentAfter) {
+        StatementSpec size = queue.isFifo()
+                ? inFifo(SIZE_FIFO, SIZE_FIFO_CHANNEL, channel)
+                : jdbc.sql(SIZE)
+                        .param("bucket", channel == null ? Buckets.DEFAULT : channel.bucket())
+                        .param("channel", nameOf(channel));
+        return size.param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
-                .param("bucket", channel == null ? Buckets.DEFAULT : channel.bucket())
-                .param("channel", channel == null ? null : channel.name())
                 .query((row, n) -> row.getLong("bytes"))
                 .list()
                 .get(0);
+    }
+
+    private StatementSpec inFifo(String forAll, String forChannel, @Nullable Channel channel) {
+        return channel == null ? jdbc.sql(forAll) : jdbc.sql(forChannel).param("channel", channel.name());
     }
 }

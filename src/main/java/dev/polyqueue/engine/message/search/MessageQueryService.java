@@ -107,11 +107,17 @@ public class MessageQueryService {
         return counts.size(queue, consumerGroup, channel);
     }
 
-    /** Returns the names of the channels that have messages, in code point order. */
-    public List<String> channels(Queue queue, ConsumerGroup consumerGroup) {
+    /**
+     * Returns the names of the channels that have messages, in code point order.
+     *
+     * @param only the only name to return, or null for any
+     * @param after the last name of the previous page; empty for the first page
+     */
+    public List<String> channels(
+            Queue queue, ConsumerGroup consumerGroup, @Nullable String only, String after, int limit) {
         moveDueDeadLetters(List.of(queue));
         long sentAfter = queue.expiredUntil(clocks.now(queue.account()));
-        return transactions.call(() -> repository.channels(queue.id(), consumerGroup.id(), sentAfter));
+        return transactions.call(() -> repository.channels(queue, consumerGroup.id(), only, after, limit, sentAfter));
     }
 
     /** May wait for the writer, which could in turn be waiting for the connection that a transaction holds. */

@@ -35,8 +35,9 @@ class MessageSearchRepository {
     /** SQS delays no message for longer. */
     private static final long MAX_DELAY_MILLIS = Duration.ofMinutes(15).toMillis();
 
-    /** Sorts after the name of every message group, since these are ASCII. */
-    private static final String LAST_GROUP = "\uFFFD";
+    /** Sorts after the name of every message group. An OCI channel has up to 64 characters of any kind. */
+    static final String LAST_GROUP =
+            Character.toString(Character.MAX_CODE_POINT).repeat(65);
 
     /** Searches a bucket from a position onwards, in the order of the primary key. */
     private static final String OLDEST_FIRST = step("""
@@ -154,6 +155,12 @@ class MessageSearchRepository {
             SELECT message_group, sequence FROM fifo_delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sequence = ANY (:ids::int8[])
             LIMIT 1
+            """;
+
+    /** Replaces {@link #FIND_SEQUENCE} in OCI, whose sequence numbers are shorter than IDs. It must read the rows. */
+    private static final String FIND_IN_CHANNELS = """
+            SELECT message_group, sequence FROM fifo_delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = ANY (:ids::int8[]) LIMIT 1
             """;
 
     /** Reads one FIFO message, with the same columns as {@link #FIND}. */
@@ -498,7 +505,7 @@ class MessageSearchRepository {
     /** Finds the message with one of the given IDs. In a FIFO queue it can miss one, see {@link #FIND_SEQUENCE}. */
     Optional<FoundMessage> findById(Queue queue, int consumerGroupId, List<Long> ids) {
         Optional<MessagePosition> position = queue.isFifo()
-                ? jdbc.sql(FIND_SEQUENCE)
+                ? jdbc.sql(queue.hasFifoChannels() ? FIND_IN_CHANNELS : FIND_SEQUENCE)
                         .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))

@@ -51,7 +51,7 @@ class QueueDepthRepository {
                    coalesce(sum(counts.visible + counts.in_flight + counts.delayed)
                               FILTER (WHERE counted.dead_letters), 0) AS dead_letters,
                    min(counts.oldest) AS oldest_id,
-                   sum(counts.blocked) AS blocked_groups,
+                   sum(counts.blocked) FILTER (WHERE NOT counted.dead_letters) AS blocked_groups,
                    min(CASE WHEN counted.own_clock THEN :now - counted.now + least(
                      (SELECT min(sent_at) FROM delivery
                       WHERE ${inShard(queue_id)} AND consumer_group_id = counted.consumer_group_id),

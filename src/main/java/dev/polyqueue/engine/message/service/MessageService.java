@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.service;
 
 import dev.polyqueue.engine.AttemptNotRepeatableException;
+import dev.polyqueue.engine.ChannelBusyException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.StoreUnavailableException;
@@ -173,7 +174,8 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
 
     /**
      * Receives messages; the list is empty if none arrived in time. Cancelling the future withdraws the request, unless
-     * it has an attempt ID.
+     * it has an attempt ID. Fails with {@link ChannelBusyException} if it names a FIFO channel that is busy when it
+     * arrives.
      */
     public CompletableFuture<List<Delivery>> receive(Receive receive) {
         observer.polled(receive);
@@ -216,10 +218,18 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                         current -> deliveryStore.delete(
                                 queue, current, rule, settled -> observer.deleted(queue, current, settled)))
                 .whenComplete((settled, failure) -> {
-                    if (queue.isFifo()) { // the next message of each message group is free
+                    // In a FIFO queue, the next message of each message group may be free.
+                    if (queue.hasFifoChannels()) {
+                        receipts.forEach(receipt -> wakeAt(queue, receipt, startedAt));
+                    } else if (queue.isFifo()) {
                         receivers.wake(queue, queue.primary(), startedAt);
                     }
                 });
+    }
+
+    private void wakeAt(Queue queue, Receipt receipt, long visibleAt) {
+        queue.consumerGroup(receipt.consumerGroupId())
+                .ifPresent(group -> receivers.wakeAt(queue, group, receipt.bucket(), visibleAt));
     }
 
     /** Hides deliveries for a new visibility timeout, counted from now. */
@@ -241,8 +251,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                         long releasedTo =
                                 change.takesBackInChannel(queue) ? Math.min(receipt.sentAt(), startedAt) : startedAt;
                         long visibleAt = change.timeoutMillis() == 0 ? releasedTo : now + change.timeoutMillis();
-                        queue.consumerGroup(receipt.consumerGroupId())
-                                .ifPresent(group -> receivers.wakeAt(queue, group, receipt.bucket(), visibleAt));
+                        wakeAt(queue, receipt, visibleAt);
                     }
                 });
     }

@@ -15,6 +15,7 @@ import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
+import dev.polyqueue.engine.message.store.PurgeStep;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -287,14 +288,6 @@ public class DeliveryRepository {
                 AND visible_at <= wanted.now
               LIMIT 1) AS visible
             """);
-
-    /**
-     * The result of one step of a channel's purge.
-     *
-     * @param ids of the deleted deliveries, by consumer group ID
-     * @param last whether no delivery is left
-     */
-    public record PurgeStep(Map<Integer, List<Long>> ids, boolean last) {}
 
     /** The content of a message that went to several consumer groups, which is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}

@@ -202,7 +202,7 @@ final class StandardClaim {
         while (!stopped && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered);
+        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered, false);
     }
 
     /**

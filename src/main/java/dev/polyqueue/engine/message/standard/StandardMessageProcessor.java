@@ -72,7 +72,7 @@ public class StandardMessageProcessor {
             } else {
                 routed.recipients().forEach(group -> rows.add(NewDelivery.sent(routed, group, id, now)));
             }
-            sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), now + message.delayMillis()));
+            sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), now, now + message.delayMillis()));
         }
         deliveries.insertPayloads(payloads);
         deliveries.insert(rows);

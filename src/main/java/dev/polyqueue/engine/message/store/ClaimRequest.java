@@ -72,6 +72,11 @@ public record ClaimRequest(
         return sum;
     }
 
+    /** The time until which the claim hides a message, in epoch milliseconds. */
+    public long hiddenUntil(long sentAt, long now) {
+        return queue.hiddenUntil(sentAt, now + visibilityTimeoutMillis);
+    }
+
     /**
      * Builds the delivery and the receipt of a message that was claimed for this request.
      *
@@ -83,7 +88,7 @@ public record ClaimRequest(
                 queue.id(),
                 consumerGroup.id(),
                 bucket,
-                now + visibilityTimeoutMillis,
+                hiddenUntil(message.sentAt(), now),
                 message.messageGroup() == null ? message.id() : message.sequence(),
                 receiveCount,
                 now,

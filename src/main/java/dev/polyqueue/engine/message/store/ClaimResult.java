@@ -13,14 +13,25 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the delivered bodies and attributes
  * @param expired the IDs of the messages that were deleted because their retention period was over
  * @param deadLettered the number of messages that were moved to the dead-letter target
+ * @param channelBusy whether the request named a FIFO channel that has a message in flight
  */
-public record ClaimResult(List<List<Delivery>> deliveriesByReceiver, long bytes, List<Long> expired, int deadLettered) {
+public record ClaimResult(
+        List<List<Delivery>> deliveriesByReceiver,
+        long bytes,
+        List<Long> expired,
+        int deadLettered,
+        boolean channelBusy) {
 
     /** The number of expired messages and dead letters that one claim removes. The next claim continues the work. */
     public static final int MAX_REMOVALS = 1_000;
 
     /** The total size of the messages that one claim removes, unless a single one is larger. */
     public static final long MAX_REMOVED_BYTES = 4 << 20;
+
+    public static final ClaimResult CHANNEL_BUSY = new ClaimResult(List.of(), 0, List.of(), 0, true);
+
+    /** The result of a claim that has done nothing, and must be tried again. */
+    public static final ClaimResult STALLED = of(List.of());
 
     /** The result if no message is visible, or if the request is null because all receivers have left. */
     public static ClaimResult empty(@Nullable ClaimRequest request) {
@@ -29,14 +40,14 @@ public record ClaimResult(List<List<Delivery>> deliveriesByReceiver, long bytes,
 
     /** A result with nothing but deliveries. */
     public static ClaimResult of(List<List<Delivery>> deliveriesByReceiver) {
-        return new ClaimResult(deliveriesByReceiver, 0, List.of(), 0);
+        return new ClaimResult(deliveriesByReceiver, 0, List.of(), 0, false);
     }
 
     /**
-     * Whether the claim stopped without having done anything: the next message did not fit into the memory budget, or
-     * it met only blocked message groups.
+     * Whether the claim stopped without having done anything: the next message did not fit into the memory budget, it
+     * met only blocked message groups, or another server has locked its FIFO channel.
      */
     public boolean isStalled() {
-        return deliveriesByReceiver.isEmpty() && expired.isEmpty() && deadLettered == 0;
+        return deliveriesByReceiver.isEmpty() && expired.isEmpty() && deadLettered == 0 && !channelBusy;
     }
 }

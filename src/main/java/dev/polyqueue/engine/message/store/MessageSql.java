@@ -50,6 +50,13 @@ public final class MessageSql {
             AND message.sequence = %s.sequence""";
 
     /**
+     * <code>${lastReceived(group)}</code>: no received message of a row of {@code fifo_message_group} has a higher
+     * sequence number. Only for OCI, which keeps {@code first_timeout_at}, and for MNS, which delivers only the first.
+     */
+    private static final String LAST_RECEIVED =
+            "CASE WHEN %s.first_timeout_at IS NULL THEN %s.first_sequence ELSE %s.last_sequence END";
+
+    /**
      * <code>${lockedAtPositions}</code>: the delivery is at one of the positions in the array parameters, and this
      * statement could lock it. {@code DELETE} and {@code UPDATE} have no {@code SKIP LOCKED}, so a subquery takes the
      * locks and passes on the rows' physical addresses.
@@ -131,6 +138,7 @@ public final class MessageSql {
             entry("hasMessages", "%s < " + EMPTY_GROUP_MARKER),
             entry("isEmpty", "%s >= " + EMPTY_GROUP_MARKER),
             entry("emptySince", EMPTY_GROUP_MARKER + " + %s"),
+            entry("lastReceived", LAST_RECEIVED),
             entry("bytesOf", BYTES_OF),
             entry("deliveryIsAt", DELIVERY_IS_AT),
             entry("lockedAtPositions", LOCKED_AT_POSITIONS),

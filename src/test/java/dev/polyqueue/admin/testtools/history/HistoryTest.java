@@ -120,7 +120,7 @@ class HistoryTest {
         Message message = new Message(8, body, Attributes.NONE, 1, 0, null, "customer-1", 5, null);
         Receipt receipt = new Receipt(2, 1, 0, 1, 5, 1, 1, 1, "customer-1");
         NewMessage original = NewMessage.standard(body, Attributes.NONE, 0);
-        recorder.sent(queue, routed(queue, original), List.of(new SentMessage(7, 0, false, false, 1)));
+        recorder.sent(queue, routed(queue, original), List.of(new SentMessage(7, 0, false, false, 1, 1)));
 
         recorder.moved(queue, List.of(new Moved(7, 8, fifo)));
         recorder.received(
@@ -172,7 +172,7 @@ class HistoryTest {
 
     private void send(long id, int size) {
         NewMessage message = NewMessage.standard(new byte[size], Attributes.NONE, 0);
-        recorder.sent(queue, routed(queue, message), List.of(new SentMessage(id, 0, false, false, 1)));
+        recorder.sent(queue, routed(queue, message), List.of(new SentMessage(id, 0, false, false, 1, 1)));
     }
 
     private void delete(long id) {

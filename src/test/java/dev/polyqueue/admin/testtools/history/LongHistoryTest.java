@@ -86,7 +86,7 @@ class LongHistoryTest {
             recorder.sent(
                     queue,
                     List.of(new RoutedMessage(queue, message, queue.consumerGroups())),
-                    List.of(new SentMessage(++lastId, 0, false, false, 1)));
+                    List.of(new SentMessage(++lastId, 0, false, false, 1, 1)));
         }
     }
 }

@@ -162,7 +162,9 @@ public final class QueueAttributes {
         }
         DeduplicationScope inEffect = definition.settings().deduplicationScope();
         return Forwarding.changed(
-                changed.withSettings(changed.settings().withDeduplicationScope(inEffect)), Forwarding.of(definition));
+                changed.withSettings(
+                        changed.settings().withDeduplication(inEffect, QueueSettings.DEFAULT_DEDUPLICATION_WINDOW)),
+                Forwarding.of(definition));
     }
 
     /** Applies checked changes, and checks rules that involve several attributes (contract sections 3.1, 3.3). */
@@ -225,6 +227,7 @@ public final class QueueAttributes {
                 MESSAGE_GROUP_SCOPE.equals(values.get(DEDUPLICATION_SCOPE))
                         ? DeduplicationScope.MESSAGE_GROUP
                         : DeduplicationScope.QUEUE,
+                QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
                 Bucketing.RECEIVE_STATE);
     }
 

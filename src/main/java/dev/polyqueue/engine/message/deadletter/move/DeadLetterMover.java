@@ -139,9 +139,14 @@ public class DeadLetterMover implements DeadLetterSink {
             return lock;
         }
         if (route.source().isFifo()) {
-            fifo.append(fifo.remove(fifoKeys(route, messages)).stream()
+            List<NewFifoDelivery> rows = fifo.remove(fifoKeys(route, messages)).stream()
                     .map(row -> NewFifoDelivery.deadLetter(row, target, now))
-                    .toList());
+                    .toList();
+            if (route.source().hasFifoChannels()) {
+                fifo.insertInSequence(rows); // an OCI message keeps its sequence number for life
+            } else {
+                fifo.append(rows);
+            }
         } else {
             standard.deadLetter(deliveryKeys(route, messages), target, now);
         }

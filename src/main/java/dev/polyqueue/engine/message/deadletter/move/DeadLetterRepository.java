@@ -37,7 +37,7 @@ class DeadLetterRepository {
      * For each source, finds a message that is due, or else the next one that becomes due within {@code :lookAhead}. It
      * stops at the first one in each of these two spans, and locks nothing.
      *
-     * <p>For a FIFO queue, it checks the first message of each ready group, since MNS delivers no other. The
+     * <p>For a FIFO queue, it checks the received messages of each group in which a visibility timeout ends. The
      * condition on {@code last_sequence} selects an index without the groups whose first message was never received.
      */
     private static final String NEXT_DUE = MessageSql.expand("""
@@ -52,15 +52,17 @@ class DeadLetterRepository {
                  AND visible_at > span.after AND visible_at <= span.until AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
-              (SELECT ready_at FROM fifo_message_group AS ready
+              (SELECT message.visible_at FROM fifo_message_group AS seen
+               CROSS JOIN LATERAL (
+                 SELECT min(visible_at) AS visible_at FROM fifo_delivery
+                 WHERE ${inShard(queue_id)} AND consumer_group_id = seen.consumer_group_id
+                   AND message_group = seen.message_group
+                   AND sequence BETWEEN seen.first_sequence AND ${lastReceived(seen)}
+                   AND receive_count >= source.receives AND visible_at < sent_at + source.retention) AS message
                WHERE source.kind = 'FIFO' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
-                 AND ready_at > span.after AND ready_at <= span.until AND ${hasMessages(ready_at)}
-                 AND last_sequence >= first_sequence
-                 AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention
-                      FROM fifo_delivery
-                      WHERE ${inShard(queue_id)} AND consumer_group_id = ready.consumer_group_id
-                        AND message_group = ready.message_group AND sequence = ready.first_sequence)
-               ORDER BY ready_at LIMIT 1)) AS due
+                 AND least(ready_at, first_timeout_at) > span.after AND least(ready_at, first_timeout_at) <= span.until
+                 AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence AND message.visible_at <= span.until
+               ORDER BY least(ready_at, first_timeout_at) LIMIT 1)) AS due
             GROUP BY source.position
             """, INDEXED);
 
@@ -79,33 +81,41 @@ class DeadLetterRepository {
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """, INDEXED);
 
-    /** Locks the message groups of a FIFO queue whose first message is a due dead letter. */
+    /** Locks the message groups of a FIFO queue that have a due message. */
     private static final String LOCK_DUE_GROUPS = MessageSql.expand("""
             ${holdShard}
-            SELECT message_group, first_sequence FROM fifo_message_group AS ready
+            SELECT message_group, first_sequence, ${lastReceived(seen)} AS last_received FROM fifo_message_group AS seen
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-              AND ready_at <= :now AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
-              AND (SELECT receive_count >= :receives AND visible_at < sent_at + :retention FROM fifo_delivery
-                   WHERE queue_id = :queueId AND consumer_group_id = ready.consumer_group_id
-                     AND message_group = ready.message_group AND sequence = ready.first_sequence)
+              AND least(ready_at, first_timeout_at) <= :now
+              AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
+              AND (SELECT true FROM fifo_delivery
+                   WHERE queue_id = :queueId AND consumer_group_id = seen.consumer_group_id
+                     AND message_group = seen.message_group
+                     AND sequence BETWEEN seen.first_sequence AND ${lastReceived(seen)}
+                     AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+                   LIMIT 1)
               AND EXISTS (SELECT 1 FROM active_consumer_group
                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
-            ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
+            ORDER BY least(ready_at, first_timeout_at), first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """);
 
     /**
-     * Finds the first messages of the locked groups. It checks again that each is due, because only this later snapshot
-     * includes the changes of the previous lock holder.
+     * Finds the due messages of the locked groups. It checks them again, because only this later snapshot includes the
+     * changes of the previous lock holder.
      */
-    private static final String DUE_HEADS = MessageSql.expand("""
-            SELECT head.* FROM unnest(:messageGroup::text[], :sequence::int8[]) AS locked(message_group, sequence)
+    private static final String DUE_IN_GROUPS = MessageSql.expand("""
+            SELECT due.*
+            FROM unnest(:messageGroup::text[], :firstSequence::int8[], :lastSequence::int8[])
+                 AS locked(message_group, first_sequence, last_sequence)
             CROSS JOIN LATERAL (
               SELECT id, message_group, sequence, visible_at, ${bytesOf(fifo_delivery)} AS bytes FROM fifo_delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND message_group = locked.message_group AND sequence = locked.sequence
+                AND message_group = locked.message_group
+                AND sequence BETWEEN locked.first_sequence AND locked.last_sequence
                 AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
                 AND ${bytesOf(fifo_delivery)} <= :maxBytes
-              LIMIT 1) AS head
+              ORDER BY sequence LIMIT :limit) AS due
+            LIMIT :limit
             """);
 
     /** Reads messages of a standard queue, in the order in which they became due. */
@@ -155,7 +165,8 @@ class DeadLetterRepository {
         }
     }
 
-    private record Head(String messageGroup, long sequence) {}
+    /** A locked message group, with the sequence numbers between which its received messages lie. */
+    private record LockedGroup(String name, long firstSequence, long lastSequence) {}
 
     private final JdbcClient jdbc;
     private final Distribution distribution;
@@ -188,7 +199,7 @@ class DeadLetterRepository {
      */
     List<ExhaustedMessage> lockDue(DeadLetterRoute route, long now, int limit, long maxBytes) {
         if (route.source().isFifo()) {
-            return lockDueHeads(route, now, limit, maxBytes);
+            return lockDueInGroups(route, now, limit, maxBytes);
         }
         return dueOn(route, LOCK_DUE, now)
                 .param("maxBytes", maxBytes)
@@ -198,17 +209,20 @@ class DeadLetterRepository {
                 .list();
     }
 
-    private List<ExhaustedMessage> lockDueHeads(DeadLetterRoute route, long now, int limit, long maxBytes) {
-        List<Head> heads = dueOn(route, LOCK_DUE_GROUPS, now)
+    private List<ExhaustedMessage> lockDueInGroups(DeadLetterRoute route, long now, int limit, long maxBytes) {
+        List<LockedGroup> groups = dueOn(route, LOCK_DUE_GROUPS, now)
                 .param("limit", limit)
-                .query((row, n) -> new Head(row.getString("message_group"), row.getLong("first_sequence")))
+                .query((row, n) -> new LockedGroup(
+                        row.getString("message_group"), row.getLong("first_sequence"), row.getLong("last_received")))
                 .list();
-        return heads.isEmpty()
+        return groups.isEmpty()
                 ? List.of()
-                : dueOn(route, DUE_HEADS, now)
+                : dueOn(route, DUE_IN_GROUPS, now)
                         .param("maxBytes", maxBytes)
-                        .param("messageGroup", texts(heads, Head::messageGroup))
-                        .param("sequence", longs(heads, Head::sequence))
+                        .param("messageGroup", texts(groups, LockedGroup::name))
+                        .param("firstSequence", longs(groups, LockedGroup::firstSequence))
+                        .param("lastSequence", longs(groups, LockedGroup::lastSequence))
+                        .param("limit", limit)
                         .query((row, n) -> ExhaustedMessage.fifo(
                                 row.getLong("id"),
                                 row.getString("message_group"),

@@ -52,6 +52,7 @@ class QueueAttributesTest {
                         1_048_576,
                         null,
                         DeduplicationScope.QUEUE,
+                        QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
                         Bucketing.RECEIVE_STATE));
     }
 
@@ -86,6 +87,7 @@ class QueueAttributesTest {
                         2048,
                         new Redrive("dead", 42),
                         DeduplicationScope.QUEUE,
+                        QueueSettings.DEFAULT_DEDUPLICATION_WINDOW,
                         Bucketing.RECEIVE_STATE));
         assertThat(shown())
                 .containsEntry("DelaySeconds", "5")
