@@ -628,7 +628,7 @@ components:
     Timeout:
       type: integer
       minimum: 1
-      maximum: 900
+      maximum: 5400
       description: Seconds. A queue with a shorter visibility timeout cannot be mapped to the function
     Function:
       type: object
@@ -684,12 +684,12 @@ components:
           type: integer
           minimum: 1
           maximum: 10000
-          description: Default 10, which is also the maximum for a FIFO queue. A value above 10 requires a batching window
+          description: Default 10. A value above 10 requires a batching window
         MaximumBatchingWindowInSeconds:
           type: integer
           minimum: 0
           maximum: 300
-          description: Default 0. Must be 0 for a FIFO queue
+          description: Default 0. For a FIFO queue, a window requires `ProvisionedPollerConfig`
         FunctionResponseTypes:
           type: array
           items: {type: string, enum: [ReportBatchItemFailures]}
@@ -716,7 +716,7 @@ components:
             Metrics: {type: array, items: {type: string}}
         ProvisionedPollerConfig:
           type: object
-          description: Stored, but has no effect
+          description: With either number, a FIFO queue can have a batching window and batches above 10. It has no other effect
           properties:
             MinimumPollers: {type: integer}
             MaximumPollers: {type: integer}

@@ -24,6 +24,7 @@ class LambdaMistakesTest {
             {name: f, endpoint: ^"http://u:secret@h/?a"}        | not "http://u:****@h/?a"
             {name: f, endpoint: "http://h", concurrency: ^0}    | concurrency must be from 1 to 1000, not 0
             {name: f, endpoint: "http://h", Timeout: ^3s}       | Timeout must be a whole number
+            {name: f, endpoint: "http://h", Timeout: ^5401}     | from 1 to 5400
             {name: f, endpoint: "http://h", ^timeout: 3}        | did you mean "Timeout"?
             {name: f, endpoint: "http://h", allowEmptyAnswer: ^1} | must be true or false
             {name: f, endpoint: "http://h"}, ^{name: f, endpoint: "http://i"} | is already declared at
@@ -44,6 +45,7 @@ class LambdaMistakesTest {
             ^{queue: q, BatchSize: 11}                                  | must be greater than 0 if maximum batch size
             ^{queue: q.fifo, BatchSize: 11}                             | at most 10 for a FIFO queue
             ^{queue: q.fifo, MaximumBatchingWindowInSeconds: 1}         | is not supported for FIFO queues
+            ^{queue: q.fifo, BatchSize: 11, ProvisionedPollerConfig: {}} | at most 10 for a FIFO queue
             {queue: q, FunctionResponseTypes: ^ReportBatchItemFailures} | must be a list
             {queue: q, FunctionResponseTypes: ^[Report]}                | may only contain ReportBatchItemFailures
             {queue: q, FilterCriteria: {^Pattern: {}}}                  | unknown key "Pattern"

@@ -19,7 +19,7 @@ public record RemoteFunction(
     public record Handler(
             UUID id, String endpoint, @Nullable Integer concurrency) {}
 
-    /** How the function is invoked now. Its timeout does not apply to a handler, which may be in a debugger. */
+    /** How the function is invoked now. A handler has no timeout of its own, because it may be in a debugger. */
     public FunctionDefinition effectiveDefinition() {
         return handler == null
                 ? definition

@@ -7,11 +7,13 @@ import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -173,7 +175,8 @@ class TemplatesIT {
         assertThat(TestServer.shared()
                         .bean(EndpointResolver.class)
                         .find(new FunctionKey(tools.number, "us-east-1", "orders-test")))
-                .hasValueSatisfying(endpoint -> assertThat(endpoint.timeout()).isEqualTo(EndpointResolver.MAX_TIMEOUT));
+                .hasValueSatisfying(
+                        endpoint -> assertThat(endpoint.timeout()).isEqualTo(EndpointResolver.DEFAULT_TIMEOUT));
     }
 
     @Test
@@ -451,7 +454,7 @@ class TemplatesIT {
     }
 
     private static Map<String, String> synthesized(String name) throws IOException {
-        String path = "templates/cdk-app/" + name;
+        String path = "templates/" + name;
         return file(path, new ClassPathResource(path).getContentAsString(StandardCharsets.UTF_8));
     }
 
@@ -459,9 +462,9 @@ class TemplatesIT {
     @Test
     void aCdkApplicationWithTwoStacksAndAnEnvironmentRuns() throws IOException {
         JsonNode account = ok(declareFiles(List.of(
-                synthesized("Billing.template.json"),
-                synthesized("Messaging.template.json"),
-                synthesized("manifest.json"))));
+                synthesized("cdk-app/Billing.template.json"),
+                synthesized("cdk-app/Messaging.template.json"),
+                synthesized("cdk-app/manifest.json"))));
         attach("Biller");
         String topic = ok(tools.get("functions/Biller/environment"))
                 .at("/variables/TOPIC_ARN")
@@ -476,6 +479,87 @@ class TemplatesIT {
         expect("queue=Billing.Dead&type=sent&exactly=0");
         assertThat(tools.get("events?queue=Dead&exactly=0").toString())
                 .contains("status=400", "Billing.Dead", "Messaging.Dead");
+    }
+
+    /** The application is {@code cdk-references/app.js}. */
+    @Test
+    void aNewCdkProjectCreatesTheSameThingsWithWeakAndStrongReferences() throws IOException {
+        List<String> strong = loadReferences("strong");
+        ok(tools.request("DELETE", "accounts/" + tools.number, ""));
+
+        assertThat(loadReferences("weak")).isEqualTo(strong);
+
+        attach("Bill");
+        JsonNode variables = ok(tools.get("functions/Bill/environment")).at("/variables");
+        sns.publish(message ->
+                message.topicArn(variables.at("/NEWS_ARN").asString()).message("news"));
+        tools.sqs.sendMessage(message ->
+                message.queueUrl(variables.at("/ORDERS_URL").asString()).messageBody("an order"));
+        expect("queue=Invoices&type=sent&exactly=1");
+        expect("queue=Orders&type=deleted&exactly=1");
+        assertThat(handler.bodies()).containsExactly("an order");
+    }
+
+    /** Returns the account's export and the function's environment. */
+    private List<String> loadReferences(String strength) throws IOException {
+        String directory = "cdk-references/" + strength + "/";
+        JsonNode account = ok(declareFiles(List.of(
+                synthesized(directory + "Billing.template.json"),
+                synthesized(directory + "Shared.template.json"),
+                synthesized(directory + "manifest.json"))));
+        assertThat(account.at("/warnings")).isEmpty();
+        String export = Http.get(TestServer.shared().url() + "/_polyqueue/queue-file?account=" + tools.number)
+                .body();
+        assertThat(export).contains("deadLetter", "subscriptions", "Policy", "triggers");
+        return List.of(export, ok(tools.get("functions/Bill/environment")).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_800, 5_400})
+    void aLongTimeoutSuitsAStandInAndAppliesToAHandler(int seconds) {
+        ok(declare("""
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties:
+                      Timeout: %d
+                      Events: {E: {Type: SQS, Properties: {Queue: !ImportValue orders}}}
+                """.formatted(seconds), Map.of()));
+
+        assertThat(visibilityTimeout("imported-orders")).isEqualTo(Integer.toString(seconds));
+        assertThat(attach("F").at("/timeoutSeconds").asInt()).isEqualTo(seconds);
+        assertThat(TestServer.shared()
+                        .bean(EndpointResolver.class)
+                        .find(new FunctionKey(tools.number, "us-east-1", "F")))
+                .hasValueSatisfying(endpoint -> assertThat(endpoint.timeout()).isEqualTo(Duration.ofSeconds(seconds)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+            Resources:
+              Q: {Type: AWS::SQS::Queue, Properties: {QueueName: q.fifo, FifoQueue: true, VisibilityTimeout: 1800}}
+              F:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Timeout: 1800
+                  Events: {E: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn, %s}}}
+            """, """
+            sqs: {queues: [{name: q.fifo, FifoQueue: true, VisibilityTimeout: 1800}]}
+            lambda: {functions: [{name: F, endpoint: "", Timeout: 1800, triggers: [{queue: q.fifo, %s}]}]}
+            """})
+    void aFifoTriggerInProvisionedModeGetsLargeBatches(String file) {
+        String batching = "BatchSize: 12, MaximumBatchingWindowInSeconds: 300";
+        assertThat(declare(file.formatted(batching), Map.of()).toString()).contains("not supported for FIFO queues");
+        ok(declare(file.formatted(batching + ", ProvisionedPollerConfig: {MinimumPollers: 2}"), Map.of()));
+        List<String> bodies = IntStream.range(0, 12).mapToObj(Integer::toString).toList();
+        bodies.forEach(body -> tools.sqs.sendMessage(message -> message.queueUrl(urlOf("q.fifo"))
+                .messageBody(body)
+                .messageGroupId("g")
+                .messageDeduplicationId(body)));
+
+        attach("F");
+
+        assertThat(handler.awaitInvocations(1).get(0).bodies()).isEqualTo(bodies);
     }
 
     @Test

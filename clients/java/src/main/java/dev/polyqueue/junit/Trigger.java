@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 public final class Trigger implements AutoCloseable {
 
     /** For a handler without a template. After this time, the server counts an invocation as failed. */
-    private static final int LONGEST_TIMEOUT_SECONDS = 900;
+    private static final int DEFAULT_TIMEOUT_SECONDS = 900;
 
     private final TestTools tools;
     private final String queue;
@@ -47,7 +47,7 @@ public final class Trigger implements AutoCloseable {
         return new TriggerListener.Function(
                 attached.getString("functionName"),
                 attached.getString("functionArn"),
-                Duration.ofSeconds(attached.getInt("timeoutSeconds", LONGEST_TIMEOUT_SECONDS)));
+                Duration.ofSeconds(attached.getInt("timeoutSeconds", DEFAULT_TIMEOUT_SECONDS)));
     }
 
     /** Stops the trigger before the test ends. Running invocations finish, and their results still apply. */

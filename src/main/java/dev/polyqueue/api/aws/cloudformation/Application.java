@@ -40,8 +40,8 @@ final class Application {
         for (Value document : documents) {
             String file = document.location().file();
             CdkManifest.Stack stack = stacks.get(CdkManifest.normalize(file));
-            String name = stack != null ? stack.name() : files.size() > 1 ? stackName(file, files) : "";
-            name = Template.shorten(name.replaceAll("[^\\w-]", "-"), Template.MAX_STACK_LENGTH);
+            String givenName = stack != null ? stack.name() : files.size() > 1 ? stackName(file, files) : "";
+            String name = Template.shorten(givenName.replaceAll("[^\\w-]", "-"), Template.MAX_STACK_LENGTH);
             while (!names.add(name)) {
                 name += "-" + (templates.size() + 1);
             }
@@ -50,7 +50,7 @@ final class Application {
                     : new Deployment(
                             Objects.toString(stack.account(), test.account()),
                             Objects.toString(stack.region(), test.region()));
-            Template template = new Template(this, budget, exports, document, name, synthesized, supplied);
+            Template template = new Template(this, budget, exports, document, name, givenName, synthesized, supplied);
             templates.add(template);
             template.resources().forEach(resource -> idCounts.merge(resource.id(), 1, Integer::sum));
             deployments.add(synthesized); // the CDK has written it out, whatever a test supplies

@@ -56,8 +56,7 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
         keys.put("queue", Value.of(source.location(), queue.key().name()));
         keys.put("Tags", properties.tags(mapping));
         Needed consumer = consumer(function).orElse(needed(function, mapping, Map.of("endpoint", "")));
-        String timeout = Value.text(consumer.settings().at("Timeout"));
-        int seconds = timeout.matches("[0-9]{1,3}") ? Integer.parseInt(timeout) : 0;
+        int seconds = seconds(Value.text(consumer.settings().at("Timeout")), 0);
         Part trigger = new Part.Child(function, mapping, Value.of(mapping.location(), keys));
         return List.of(queue, consumer, trigger, new Part.Consumed(queue.key(), mapping, arn, seconds));
     }
@@ -105,10 +104,15 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
         return timeout != null ? timeout : Value.of(function.location(), DEFAULT_TIMEOUT_SECONDS);
     }
 
+    /** An invalid timeout is reported when the queue file is read. */
+    private static int seconds(String timeout, int fallback) {
+        return timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : fallback;
+    }
+
     /** A function with its environment. Never fails, because a test may not need all variables. */
     static TemplateResource toResource(Resource function, UnaryOperator<String> translate) {
         String timeout = attempt(() -> Value.text(timeout(function))).orElse("");
-        int seconds = timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : DEFAULT_TIMEOUT_SECONDS;
+        int seconds = seconds(timeout, DEFAULT_TIMEOUT_SECONDS);
         return new Variables(function, translate).toResource(function.id(), function.nameOrId(), seconds);
     }
 }

@@ -28,12 +28,13 @@ record OtherStacks(Exports exports, Translation translation, Findings findings) 
 
     /** Returns a value that can be resolved: if it imports an ARN that nothing exports, a stand-in is exported. */
     Value withStandIn(Resource owner, Value value, String service, boolean isFifo) {
-        if (!"Fn::ImportValue".equals(Resolver.functionOf(value))) {
+        String function = Resolver.functionOf(value);
+        Import wanted = function == null ? null : owner.exact().importOf(function, Resolver.argumentOf(value));
+        if (wanted == null || !wanted.mayStandIn()) {
             return value;
         }
-        Template template = owner.template();
-        String export = owner.exact().text(Resolver.argumentOf(value));
-        if (template.supplied(export) == null && !exports.has(export)) {
+        String export = wanted.key();
+        if (owner.template().supplied(export) == null && !exports.hasStandIn(export)) {
             String name = "imported-" + Template.shorten(export.replaceAll("[^\\w-]", "-"), MAX_STEM_LENGTH)
                     + (isFifo ? ".fifo" : "");
             exports.invent(export, owner.deployment().arn(service, name));

@@ -152,8 +152,11 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                 yield evaluate(arguments.get(template.condition(text(arguments.get(0)), at) ? 1 : 2));
             }
             case "Fn::ToJsonString" -> toJsonString(resolve(argument), at);
-            case "Fn::ImportValue" -> Value.of(at, importValue(text(argument), at));
             default -> {
+                Import wanted = importOf(function, argument);
+                if (wanted != null) {
+                    yield Value.of(at, importValue(wanted, at));
+                }
                 template.spend(at, function);
                 throw new TemplateException(
                         Reason.MISSING, at, function + " is not supported here. Use a parameter instead");
@@ -161,10 +164,38 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         };
     }
 
-    /** A supplied value wins over an export. */
-    private String importValue(String name, Location at) {
-        String exported = template.supplied(name) == null ? exports.valueOf(name, mode, at) : null;
-        return exported != null ? exported : external(name, "the imported value " + name, at);
+    /** What a function reads from another stack; null if it is another kind of function. */
+    @Nullable
+    Import importOf(String function, Value argument) {
+        return switch (function) {
+            case "Fn::ImportValue" -> exports.export(text(argument));
+            case "Fn::GetStackOutput" -> stackOutput(argument);
+            default -> null;
+        };
+    }
+
+    private Import stackOutput(Value argument) {
+        Map<String, Value> members = template.members(argument);
+        Value stack = members.get("StackName");
+        Value output = members.get("OutputName");
+        if (stack == null || output == null) {
+            throw invalid(argument.location(), "Fn::GetStackOutput requires a StackName and an OutputName");
+        }
+        Resolver guessing = template.resolver(Mode.GUESSES); // the stack is usually found without these
+        String region = guessing.optionalText(members.get("Region"));
+        String account = Arn.parse(guessing.optionalText(members.get("RoleArn")))
+                .map(Arn::account)
+                .orElse(deployment.account());
+        Deployment where = new Deployment(account, region.isEmpty() ? deployment.region() : region);
+        return exports.output(template, text(stack), where, text(output));
+    }
+
+    /** A supplied value wins over an output. */
+    private String importValue(Import wanted, Location at) {
+        String key = wanted.key();
+        String value = template.supplied(key) == null ? exports.valueOf(wanted, mode, at) : null;
+        String cause = wanted.mayStandIn() ? "" : ", which is not among that stack's outputs,";
+        return value != null ? value : external(key, "the imported value " + key + cause, at);
     }
 
     /** @param resolved has been charged for at its size in JSON */

@@ -42,6 +42,7 @@ final class Template {
     private final Budget budget;
     private final Exports exports;
     private final String stack;
+    private final String givenName;
     private final Deployment deployment;
     private final Map<String, Resource> resources = new LinkedHashMap<>();
     private final Map<String, Value> parameters;
@@ -56,6 +57,8 @@ final class Template {
     private final Set<Object> resolving = new HashSet<>();
 
     /**
+     * @param stack differs from the names of all other stacks
+     * @param givenName the name from the CDK or the file, which stacks in different regions may share
      * @param synthesized where the CDK deploys the stack, or else the test's account and region
      * @param supplied values for parameters, and for whatever else only a deployment knows
      */
@@ -65,6 +68,7 @@ final class Template {
             Exports exports,
             Value document,
             String stack,
+            String givenName,
             Deployment synthesized,
             Map<String, String> supplied) {
         this.application = application;
@@ -72,6 +76,7 @@ final class Template {
         this.exports = exports;
         this.document = document;
         this.stack = stack;
+        this.givenName = givenName;
         this.supplied = supplied;
         this.deployment = new Deployment(
                 supplied("AWS::AccountId", synthesized.account(), AwsSettings::isAccount, "12 digits"),
@@ -108,6 +113,12 @@ final class Template {
     /** The value of {@code AWS::StackName}. */
     String stackName() {
         return Objects.requireNonNullElse(supplied("AWS::StackName"), stack.isEmpty() ? "stack" : stack);
+    }
+
+    /** Whether {@code Fn::GetStackOutput} finds this stack under a name. */
+    boolean isNamed(String name) {
+        spend(document.location(), 0);
+        return name.equals(supplied("AWS::StackName")) || name.equals(givenName);
     }
 
     Deployment deployment() {

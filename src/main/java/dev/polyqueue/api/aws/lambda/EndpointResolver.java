@@ -10,7 +10,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -23,8 +22,11 @@ public class EndpointResolver {
     /** Completes "must ..." for a text that {@link #isValid} refuses. */
     public static final String RULE = "be an HTTP or HTTPS URL without a query string, such as http://localhost:3001";
 
-    /** The longest timeout of a function, which is also the default. */
-    public static final Duration MAX_TIMEOUT = Duration.ofSeconds(900);
+    /** The longest timeout of a function, which AWS allows on Lambda Managed Instances. */
+    public static final Duration MAX_TIMEOUT = Duration.ofSeconds(5_400);
+
+    /** How long an invocation may take if its function has no timeout. */
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(900);
 
     /** The highest concurrency that can be declared. */
     public static final int MAX_CONCURRENCY = 1_000;
@@ -71,8 +73,17 @@ public class EndpointResolver {
                         function,
                         URI.create(url),
                         limits(functions).getOrDefault(url, url.endsWith(EMULATOR_PATH) ? 1 : DEFAULT_CONCURRENCY),
-                        Objects.requireNonNullElse(definition.timeout(), MAX_TIMEOUT),
+                        timeout(functions.byKey().get(function)),
                         definition.allowEmptyAnswer()));
+    }
+
+    /** A test's handler may be in a debugger, so its function's timeout can only give it more time. */
+    private static Duration timeout(@Nullable RemoteFunction function) {
+        Duration declared = function == null ? null : function.definition().timeout();
+        if (function == null || declared == null) {
+            return DEFAULT_TIMEOUT;
+        }
+        return function.handler() != null && declared.compareTo(DEFAULT_TIMEOUT) < 0 ? DEFAULT_TIMEOUT : declared;
     }
 
     /** Whether a file has declared the function, in which case it may lack an endpoint on purpose. */

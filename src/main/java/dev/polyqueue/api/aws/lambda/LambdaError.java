@@ -24,7 +24,7 @@ public enum LambdaError {
     // with texts of our own
     MISSING_MEMBER("%s is required"),
     OUT_OF_RANGE("%s must be from %s to %s, not %s"),
-    FIFO_BATCH_SIZE("BatchSize must be at most %s for a FIFO queue, not %s"),
+    FIFO_BATCH_SIZE("BatchSize must be at most %s for a FIFO queue without ProvisionedPollerConfig, not %s"),
     UNKNOWN_VALUE("%s may only contain %s, not %s"),
     TOO_MANY("%s may have at most %s entries"),
     TOO_MANY_MAPPINGS("An account may have at most %s event source mappings"),

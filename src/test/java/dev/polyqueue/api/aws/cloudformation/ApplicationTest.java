@@ -142,6 +142,93 @@ class ApplicationTest {
         assertThat(problems.lines()).singleElement().asString().contains("the name f is already used");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "!GetStackOutput {StackName: s1, OutputName: Arn}",
+                "!GetStackOutput {StackName: deployed, OutputName: Arn}",
+                "{'Fn::GetStackOutput': {StackName: !Sub 's${N}', OutputName: Arn, Region: !Ref 'AWS::Region'}}",
+                "{'Fn::GetStackOutput': {StackName: s1, OutputName: Arn, Region: eu-west-1, RoleArn: !Ref Unknown}}"
+            })
+    void anOutputNeedsNoExport(String reference) {
+        parameters.put("s1.AWS::StackName", "deployed");
+
+        Converted converted = load(
+                CONSUMING.formatted(reference) + "Parameters: {N: {Default: 1}, Unknown: {Type: String}}",
+                EXPORTING.replace(", Export: {Name: orders-arn}", ""));
+
+        assertThat(at(converted, "/lambda").findValuesAsString("queue")).containsExactly("orders");
+        assertThat(converted.resources().get(0).environment().get("V")).endsWith(":orders");
+        assertThat(converted.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s0", "absent"})
+    void aParameterSuppliesAnOutput(String stack) {
+        parameters.put(stack + ".Arn", "arn:aws:sqs:us-east-1:999999999999:chosen");
+
+        Converted converted = load(EXPORTING, CONSUMING.formatted(outputOf(stack, "Arn")));
+
+        assertThat(at(converted, "/lambda").findValuesAsString("queue")).containsExactly("chosen");
+        assertThat(converted.warnings()).singleElement().asString().contains("no template declares the queue chosen");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {StackName: s0, OutputName: Typo} | s0.Typo, which is not among that stack's outputs
+            {StackName: s0}                   | requires a StackName and an OutputName
+            s0.Arn                            | requires a StackName and an OutputName
+            """)
+    void aMistakenOutputGetsNoStandIn(String argument, String text) {
+        convert(EXPORTING, CONSUMING.formatted("!GetStackOutput " + argument));
+
+        assertThat(problems.lines()).singleElement().asString().contains(text);
+    }
+
+    @Test
+    void outputsCannotFormACycle() {
+        String output = "Outputs: {O: {Value: !GetAtt Q.QueueName}}";
+
+        convert(
+                queue("QueueName: " + outputOf("s1", "O")) + output,
+                queue("QueueName: " + outputOf("s0", "O")) + output);
+
+        assertThat(problems.lines().toString()).contains("depends on itself");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Region: !Ref 'AWS::Region'                  | orders
+            Region: eu-west-1                           | west
+            RoleArn: 'arn:aws:iam::444455556666:role/r' | theirs
+            """)
+    void theRegionAndTheRoleChooseAmongStacksWithOneName(String where, String name) {
+        List.of("s0", "s1", "s2").forEach(stack -> parameters.put(stack + ".AWS::StackName", "shop"));
+        parameters.putAll(Map.of("s0.AWS::Region", "eu-west-1", "s2.AWS::AccountId", "444455556666"));
+
+        Converted converted = load(
+                EXPORTING.replace("orders", "west"),
+                EXPORTING,
+                EXPORTING.replace("orders", "theirs"),
+                CONSUMING.formatted("{'Fn::GetStackOutput': {StackName: shop, OutputName: Arn, " + where + "}}"));
+
+        assertThat(at(converted, "/lambda").findValuesAsString("queue")).containsExactly(name);
+    }
+
+    @Test
+    void aStacksOwnNameInAnotherRegionIsAnotherStack() {
+        parameters.put("AWS::StackName", "shop");
+
+        Converted converted =
+                load(CONSUMING.formatted("!GetStackOutput {StackName: shop, OutputName: Arn, Region: eu-west-1}"));
+
+        assertThat(converted.warnings()).singleElement().asString().contains("imported-shop-Arn stands in");
+    }
+
+    private static String outputOf(String stack, String output) {
+        return "!GetStackOutput {StackName: %s, OutputName: %s}".formatted(stack, output);
+    }
+
     @Test
     void aBrokenExportGetsNoStandIn() {
         convert(EXPORTING.replace("Q.Arn", "Typo.Arn"), CONSUMING.formatted("!ImportValue orders-arn"));
@@ -164,6 +251,7 @@ class ApplicationTest {
     @ParameterizedTest
     @CsvSource({
         "!ImportValue shop:orders, imported-shop-orders",
+        "'!GetStackOutput {StackName: shop, OutputName: Orders}', imported-shop-Orders",
         "!Sub 'arn:aws:sqs:${AWS::Region}:${AWS::AccountId}:orders', orders"
     })
     void aQueueOfAnotherStackSuitsItsTrigger(String arn, String name) {

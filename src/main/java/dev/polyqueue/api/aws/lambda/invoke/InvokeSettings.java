@@ -11,8 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param connectTimeout how long to wait for a connection to a function's endpoint before treating the function as
  *     unreachable
- * @param maxDuration how long after an invocation starts its connection is closed. Until then, an invocation that has
- *     exceeded its function's {@code Timeout} still counts against the endpoint's {@code concurrency}
+ * @param maxDuration how long after an invocation starts its connection is closed, unless its function's
+ *     {@code Timeout} is longer. Until then, an invocation that has exceeded its function's {@code Timeout} still
+ *     counts against the endpoint's {@code concurrency}
  */
 @ConfigurationProperties(prefix = "polyqueue.invoke", ignoreUnknownFields = false)
 record InvokeSettings(

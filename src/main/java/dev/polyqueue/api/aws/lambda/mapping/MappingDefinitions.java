@@ -31,7 +31,7 @@ public final class MappingDefinitions {
     private static final String REPORT_FAILURES = "ReportBatchItemFailures";
     private static final List<String> KNOWN_METRICS = List.of("EventCount", "ErrorCount", "KafkaMetrics");
 
-    /** The default, and the limit for a FIFO queue and for a mapping without a window. */
+    /** The default, and the limit without a window, or for a FIFO queue without provisioned mode. */
     private static final int SMALL_BATCH = 10;
 
     private static final int MAX_BATCH_SIZE = 10_000;
@@ -176,14 +176,15 @@ public final class MappingDefinitions {
         return text.codePointCount(0, text.length());
     }
 
-    /** Checks that the batch size and the window suit each other and the kind of queue. */
+    /** Checks that the batch size and the window suit each other, the kind of queue and the polling mode. */
     public static MappingDefinition checkBatching(MappingDefinition definition, QueueKind kind) {
         boolean large = definition.batchSize() > SMALL_BATCH;
         boolean window = !definition.window().isZero();
-        if (kind == QueueKind.FIFO && window) {
+        boolean restricted = kind == QueueKind.FIFO && members(definition).provisionedPollerConfig() == null;
+        if (restricted && window) {
             throw LambdaError.FIFO_WINDOW.exception();
         }
-        if (kind == QueueKind.FIFO && large) {
+        if (restricted && large) {
             throw LambdaError.FIFO_BATCH_SIZE.exception(SMALL_BATCH, definition.batchSize());
         }
         if (large && !window) {

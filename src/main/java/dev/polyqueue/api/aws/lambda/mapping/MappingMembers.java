@@ -33,7 +33,7 @@ public record MappingMembers(
     /** Only stored. */
     public record MetricsConfig(List<String> metrics) {}
 
-    /** Only stored. */
+    /** Either number turns on provisioned mode, which allows a window and large batches for a FIFO queue. */
     public record ProvisionedPollerConfig(
             @Nullable Integer minimumPollers, @Nullable Integer maximumPollers) {}
 }

@@ -70,22 +70,24 @@ final class NextBatch {
 
     /** Whether a message is of the same FIFO message group as one of the others. */
     boolean sharesGroupWith(List<HeldMessage> others) {
-        return messages.stream()
-                .map(HeldMessage::messageGroup)
-                .filter(Objects::nonNull)
-                .anyMatch(group -> others.stream().anyMatch(other -> group.equals(other.messageGroup())));
+        Set<String> groups = groupsOf(messages);
+        return !groups.isEmpty() && others.stream().anyMatch(other -> groups.contains(other.messageGroup()));
     }
 
     /** Removes the messages that are in the same FIFO message group as one of the others. */
     List<HeldMessage> takeFollowersOf(List<HeldMessage> others) {
-        Set<String> groups = others.stream()
-                .map(HeldMessage::messageGroup)
-                .filter(Objects::nonNull)
-                .collect(Collectors.toSet());
+        Set<String> groups = groupsOf(others);
         List<HeldMessage> taken = messages.stream()
                 .filter(message -> groups.contains(message.messageGroup()))
                 .toList();
-        messages.removeAll(taken);
+        messages.removeIf(message -> groups.contains(message.messageGroup()));
         return taken;
+    }
+
+    private static Set<String> groupsOf(List<HeldMessage> messages) {
+        return messages.stream()
+                .map(HeldMessage::messageGroup)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
     }
 }

@@ -141,9 +141,21 @@ class CreatedFunctionsIT {
     @Contract(value = "6", evidence = Evidence.ASSUMED)
     void aTimeoutOutOfRangeCreatesNothing() {
         assertInvalid(() -> create(client, "billing", 0)).contains("Timeout");
-        assertInvalid(() -> create(client, "billing", 901)).contains("Timeout");
+        assertInvalid(() -> create(client, "billing", 5_401)).contains("Timeout");
 
         assertThat(names(client)).isEmpty();
+    }
+
+    @Test
+    @Contract(value = "6", evidence = Evidence.DOCUMENTED)
+    void aTimeoutCanBeNinetyMinutes() {
+        create(client, "billing", 1_800);
+        client.updateFunctionConfiguration(
+                request -> request.functionName("billing").timeout(5_400));
+
+        assertThat(client.getFunctionConfiguration(request -> request.functionName("billing"))
+                        .timeout())
+                .isEqualTo(5_400);
     }
 
     @Test

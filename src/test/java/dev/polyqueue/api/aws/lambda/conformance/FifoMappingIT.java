@@ -65,6 +65,35 @@ class FifoMappingIT {
         assertThat(queue.warnings()).isEmpty();
     }
 
+    @Test
+    void groupsKeepTheirOrderInTheLargeBatchesOfProvisionedMode() {
+        queue.function.handling(this::failNowAndThen);
+        for (int i = 0; i < PER_GROUP; i++) {
+            if (i == PER_GROUP / 2) { // the rest arrives while the first half waits for the window
+                queue.map(members -> members.provisionedPollerConfig(pollers -> pollers.minimumPollers(2))
+                        .batchSize(10_000)
+                        .maximumBatchingWindowInSeconds(45)
+                        .functionResponseTypes(FunctionResponseType.REPORT_BATCH_ITEM_FAILURES));
+                queue.awaitIdle();
+            }
+            for (String group : GROUPS) {
+                queue.sendToGroup(group, Integer.toString(i));
+            }
+        }
+        queue.awaitIdle();
+        assertThat(queue.batches()).isEmpty();
+        for (int round = 0; round < GROUPS.size() * PER_GROUP && queue.visible() + queue.inFlight() > 0; round++) {
+            queue.advance(VISIBILITY_TIMEOUT);
+        }
+
+        List<Integer> inOrder = IntStream.range(0, PER_GROUP).boxed().toList();
+        assertThat(processed)
+                .containsOnlyKeys(GROUPS)
+                .allSatisfy((group, numbers) -> assertThat(numbers).isEqualTo(inOrder));
+        assertThat(queue.batches().get(0)).hasSize(GROUPS.size() * PER_GROUP / 2);
+        assertThat(queue.warnings()).isEmpty();
+    }
+
     /** At their first attempt, number 0 fails its whole batch, and every fourth fails with the rest of its group. */
     private Answer failNowAndThen(Invocation invocation) {
         if (invocation.records().stream().anyMatch(record -> number(record) == 0 && failedOnce.add(id(record)))) {

@@ -228,8 +228,30 @@ class MappingApiIT {
     }
 
     @Test
+    @Contract(value = "6", evidence = Evidence.DOCUMENTED)
+    void aFifoQueueCanHaveAWindowAndLargeBatchesOnlyInProvisionedMode() {
+        String fifo = lambda.aws().queue(Map.of("FifoQueue", "true"));
+        String uuid = lambda.create(request -> request.eventSourceArn(fifo)
+                        .provisionedPollerConfig(pollers -> pollers.maximumPollers(2))
+                        .batchSize(10_000)
+                        .maximumBatchingWindowInSeconds(300))
+                .uuid();
+
+        assertInvalid(() -> client.updateEventSourceMapping(
+                        request -> request.uuid(uuid).provisionedPollerConfig(none -> {})))
+                .isEqualTo("Batching window is not supported for FIFO queues");
+        assertInvalid(() -> client.updateEventSourceMapping(request ->
+                        request.uuid(uuid).provisionedPollerConfig(none -> {}).maximumBatchingWindowInSeconds(0)))
+                .contains("at most 10 for a FIFO queue");
+        assertInvalid(() -> client.updateEventSourceMapping(
+                        request -> request.uuid(uuid).maximumBatchingWindowInSeconds(0)))
+                .startsWith("Maximum batch window in seconds must be greater than 0");
+        assertThat(lambda.get(uuid).batchSize()).isEqualTo(10_000);
+    }
+
+    @Test
     @Contract(value = "6", evidence = Evidence.REPORTED)
-    void aLargeBatchNeedsAWindowWhichAFifoQueueCannotHave() {
+    void aLargeBatchNeedsAWindowWhichAFifoQueueCannotHaveByDefault() {
         String needsWindow =
                 "Maximum batch window in seconds must be greater than 0 if maximum batch size is greater than 10";
         String fifo = lambda.aws().queue(Map.of("FifoQueue", "true"));
