@@ -2092,6 +2092,16 @@ components:
           description: For `Binary`, in Base64
           type: string
           contentEncoding: base64
+        StringListValues:
+          description: Reserved by AWS. Any value fails with `UnsupportedOperation`
+          type: array
+          maxItems: 0
+          items: {type: string}
+        BinaryListValues:
+          description: Reserved by AWS. Any value fails with `UnsupportedOperation`
+          type: array
+          maxItems: 0
+          items: {type: string, contentEncoding: base64}
 
     MessageAttributes:
       description: Attributes count toward the message size

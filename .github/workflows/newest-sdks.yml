@@ -4,10 +4,22 @@ name: newest-sdks
 on:
   push:
     branches: [main]
+  schedule:
+    - cron: '17 4 * * 1'
   workflow_dispatch:
 permissions:
   contents: read
 jobs:
+  new-fields:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with:
+          python-version: '3.14'
+      - run: pip install --upgrade botocore oci pyyaml
+      - run: python scripts/sdk-coverage.py
   conformance:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -81,7 +81,15 @@ class PagesIT {
                             "Hello from Node",
                             "primary: [\"lunch\",\"server\"]",
                             "large: [\"server\"]",
-                            "dead: [\"server\"]"),
+                            "dead: [\"server\"]",
+                            """
+                            duplicates: [False, False, True]
+                            attempt 1: placed
+                            second consumer: 409 ChannelBusy
+                            attempt 2: placed
+                            next: paid
+                            dead letter: placed
+                            """),
             "docs/guides/moving-from-elasticmq.md",
                     List.of(
                             "\"Body\": \"Hello\"",

@@ -46,6 +46,7 @@ public final class Walkthrough {
             "node --version && test -d clients/node/node_modules", Pattern.compile("^node \n"),
             "python3 --version", Pattern.compile("\\bpython3? "),
             "python3 -c 'import boto3'", Pattern.compile("\\bimport boto3\\b"),
+            "python3 -c 'import oci'", Pattern.compile("(?m)^import oci$"),
             "python3 -c 'import pytest; assert pytest.version_tuple >= (8,)'", Pattern.compile("\\bdef test_"));
 
     private static final Map<String, Boolean> INSTALLED = new ConcurrentHashMap<>();
