@@ -5,10 +5,13 @@ const { PRELOAD_FILE, refuseQueueHosts } = require('./hosts');
 const { mainProcess, shared } = require('./main-context');
 const { sdkVariables } = require('./variables');
 
+/** API keys, such as Bedrock's, which SDKs prefer to an access key. */
+const BEARER_TOKEN = /^AWS_BEARER_TOKEN_/;
 /** The variables that would select other credentials, or make SDKs ignore our endpoints. */
 const OVERRIDING = new RegExp(
   '^AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE' +
     '|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)$' +
+    `|${BEARER_TOKEN.source}` +
     '|^(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)$',
 );
 /** A template must not set these either, because they would undo the redirection or its guards. */
@@ -56,7 +59,8 @@ function pointAt({ sdkEnvironment: environment }) {
 /** Sets an account's keys again, because an earlier test or hook may have left its own. The region stays as it is. */
 function restoreKeys({ sdkEnvironment }) {
   const keys = Object.entries(sdkEnvironment).filter(([name]) => name.includes('ACCESS_KEY'));
-  assign(process.env, Object.fromEntries(keys));
+  const tokens = Object.keys(process.env).filter((name) => BEARER_TOKEN.test(name));
+  assign(process.env, Object.fromEntries([...keys, ...tokens.map((name) => [name, undefined])]));
 }
 
 function redirectProcess(variables) {

@@ -19,13 +19,13 @@ const PROFILE =
   'aws_access_key_id = AKIADEVELOPER\naws_secret_access_key = secret\nignore_configured_endpoint_urls = true';
 
 /**
- * Runs Node with a listener in the place of AWS. It must succeed. Resolves to the access key, or else the path, of each
+ * Runs Node with a listener in the place of AWS. It must succeed. Resolves to the key, or else the path, of each
  * request.
  */
 async function requestsToAws(t, args, files, variables = KEYS) {
   const requests = [];
   const listener = createServer((request, response) => {
-    requests.push(request.headers.authorization?.match(/Credential=([^/]+)/)?.[1] ?? request.url);
+    requests.push(request.headers.authorization?.match(/(?:Credential=|Bearer )([^/]+)/)?.[1] ?? request.url);
     response.writeHead(403, { Connection: 'close' }).end('{}');
   });
   await once(listener.listen(0, '127.0.0.1'), 'listening');
@@ -103,6 +103,26 @@ describe('isolation', { concurrency: 2 }, () => {
       });`;
 
     assert.deepEqual(await requestsToAws(t, [JEST], { 'a.test.js': file }), []);
+  });
+
+  test("hides Bedrock's API key, even if a .env file sets it again", async (t) => {
+    const file = `
+      const { BedrockRuntime } = require('@aws-sdk/client-bedrock-runtime');
+      const { requestHandler } = new (require('@aws-sdk/client-sqs').SQS)().config; // the listener lacks HTTP/2
+      const options = { region: 'us-east-1', endpoint: 'https://aws.example', requestHandler };
+      const ask = () => new BedrockRuntime(options).invokeModel({ modelId: 'any', body: '{}' }).catch(() => {});
+      (async () => {
+        await ask();
+        const { usePolyqueue } = require('polyqueue-test');
+        await ask();
+        usePolyqueue();
+        process.env.AWS_BEARER_TOKEN_BEDROCK = 'dotenv';
+        require('node:test')('it', ask);
+      })();`;
+
+    const keys = await requestsToAws(t, ['a.js'], { 'a.js': file }, { AWS_BEARER_TOKEN_BEDROCK: 'developer' });
+
+    assert.match(keys.join(' '), /^developer polyqueue-dummy \d{12}$/);
   });
 
   test('ends with the file under Jest, and survives a reset of the modules', async (t) => {

@@ -18,7 +18,7 @@ import pytest
 
 from .client import Polyqueue, endpoint_variables
 from .hosts import refusing_queue_hosts
-from .variables import OVERRIDING, assign
+from .variables import BEARER_TOKEN, OVERRIDING, assign
 
 DUMMY_KEYS = {
     "AWS_ACCESS_KEY_ID": "polyqueue-dummy",
@@ -46,7 +46,8 @@ def using_keys(account: Polyqueue) -> contextlib.AbstractContextManager[None]:
     session = getattr(getattr(sys.modules.get("boto3"), "DEFAULT_SESSION", None), "_session", None)
     if getattr(getattr(session, "_credentials", None), "method", None) == "env":
         session._credentials = None  # boto3 reads them again. A new session would lose the test's other settings
-    return _variables({name: value for name, value in account.sdk_environment.items() if "ACCESS_KEY" in name})
+    keys = {name: value for name, value in account.sdk_environment.items() if "ACCESS_KEY" in name}
+    return _variables(keys | dict.fromkeys(filter(BEARER_TOKEN.fullmatch, os.environ)))
 
 
 def dummy_keys() -> contextlib.AbstractContextManager[None]:

@@ -4,15 +4,19 @@ import contextlib
 import dataclasses
 import os
 import re
+import sys
 import threading
 from collections.abc import Callable, Iterator, Mapping
 
 from .modules import Modules
 
+# API keys, such as Bedrock's, which SDKs prefer to an access key
+BEARER_TOKEN = re.compile(r"AWS_BEARER_TOKEN_.*")
 # The variables that would select other credentials, or make SDKs ignore our endpoints
 OVERRIDING = re.compile(
     r"AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE"
     r"|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)"
+    rf"|{BEARER_TOKEN.pattern}"
     r"|(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE"
     r"|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)"
 )
@@ -28,6 +32,10 @@ def assign(values: Mapping[str, str | None]) -> None:
             os.environ.pop(name, None)
         else:
             os.environ[name] = value
+    # Alibaba's SDKs read their variables only when this module is loaded. A test's stub for it has no spec
+    module = sys.modules.get("alibabacloud_credentials.utils.auth_util")
+    if getattr(module, "__spec__", None) and any(name.startswith("ALIBABA_CLOUD_") for name in values):
+        module.__spec__.loader.exec_module(module)
 
 
 @dataclasses.dataclass(eq=False)

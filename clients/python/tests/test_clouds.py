@@ -1,7 +1,7 @@
 """No test reaches OCI Queue or MNS, and the vendors' other services are left alone.
 
-CI does not install the vendors' SDKs, so these tests use what they are built on: requests for Oracle's, http.client
-for the MNS SDK, and requests and asyncio for Alibaba's generated ones.
+The tests of the hosts use what the vendors' SDKs are built on: requests for Oracle's, http.client for the MNS SDK, and
+requests and asyncio for Alibaba's generated ones.
 """
 
 import socketserver
@@ -143,3 +143,61 @@ def test_alibabas_variables_hold_only_the_accounts_keys(project, monkeypatch):
         """)
 
     project.runpytest_subprocess().assert_outcomes(passed=2)
+
+
+@pytest.fixture
+def alibaba_developer(monkeypatch):
+    for name in ("ACCESS_KEY_ID", "ACCESS_KEY_SECRET", "SECURITY_TOKEN"):
+        monkeypatch.setenv(f"ALIBABA_CLOUD_{name}", "developer")
+
+
+@pytest.mark.usefixtures("alibaba_developer")
+def test_the_mns_management_sdk_finds_each_tests_queues(project):
+    project.makepyfile("""
+        import pytest
+        from alibabacloud_credentials.client import Client as Credentials
+        from alibabacloud_mns_open20220119.client import Client
+        from alibabacloud_mns_open20220119.models import ListTopicRequest
+        from alibabacloud_tea_openapi.models import Config
+
+        CREDENTIALS = Credentials()
+
+        @pytest.mark.polyqueue(queues="queues.yaml")
+        @pytest.mark.parametrize("run", range(2))
+        def test_with(polyqueue, run):
+            host = polyqueue.endpoint.removeprefix("http://")
+            client = Client(Config(credential=CREDENTIALS, endpoint=host, protocol="http"))
+            assert [each.topic_name for each in client.list_topic(ListTopicRequest()).body.data.page_data] == ["news"]
+            assert CREDENTIALS.get_credential().access_key_id == polyqueue.access_key_id
+
+        def test_without(): assert CREDENTIALS.get_credential().access_key_id == "developer"
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+
+@pytest.mark.usefixtures("alibaba_developer")
+def test_alibabas_credentials_forget_the_key_of_a_test_without_polyqueue(project):
+    project.makepyfile("""
+        def keys():
+            from alibabacloud_credentials.client import Client
+            found = Client().get_credential()
+            return found.access_key_id, found.access_key_secret, found.security_token
+
+        def test_before(): assert keys() == ("developer",) * 3
+        def test_with(polyqueue): assert keys() == (polyqueue.access_key_id, polyqueue.secret_access_key, None)
+        def test_after(): assert keys() == ("developer",) * 3
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+
+def test_a_stub_for_alibabas_credentials_is_left_alone(project):
+    project.makepyfile("""
+        import sys, unittest.mock
+        sys.modules["alibabacloud_credentials.utils.auth_util"] = unittest.mock.MagicMock()
+
+        def test(polyqueue): pass
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)

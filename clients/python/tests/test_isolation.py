@@ -478,3 +478,47 @@ def test_lambda_uses_the_account_except_under_moto(project, aws, account):
     project.runpytest_subprocess().assert_outcomes(passed=3)
 
     assert aws == []
+
+
+BEDROCK = """
+import boto3, pytest
+
+class NotSent(Exception): pass
+
+def intercept(request, **_):
+    raise NotSent(request.headers["Authorization"].decode())
+
+def authorization():
+    client = boto3.client("bedrock-runtime", "us-east-1")
+    client.meta.events.register("before-send", intercept)
+    with pytest.raises(NotSent) as raised:
+        client.invoke_model(modelId="any", body="{}")
+    return str(raised.value)
+"""
+
+
+def test_only_tests_without_polyqueue_have_bedrocks_api_key(project, monkeypatch):
+    monkeypatch.setenv("AWS_BEARER_TOKEN_BEDROCK", "developer")
+    project.makepyfile(bedrock=BEDROCK)
+    project.makepyfile("""
+        from bedrock import authorization
+        AT_IMPORT = authorization()
+
+        def test_import(): assert "Credential=polyqueue-dummy/" in AT_IMPORT
+        def test_with(polyqueue): assert f"Credential={polyqueue.access_key_id}/" in authorization()
+        def test_without(): assert authorization() == "Bearer developer"
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+
+def test_bedrocks_api_key_from_a_dotenv_file_is_hidden_on_a_shared_account(project):
+    project.makeini(QUEUE_FILE)
+    project.makeconftest("import os; os.environ['AWS_BEARER_TOKEN_BEDROCK'] = 'developer'")
+    project.makepyfile(bedrock=BEDROCK)
+    project.makepyfile("""
+        from bedrock import authorization
+        def test(polyqueue): assert f"Credential={polyqueue.access_key_id}/" in authorization()
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
