@@ -4,8 +4,7 @@
 # in scripts/examples/checks/<example> are added to the example's own, and the run must print each line of its
 # output.txt, and no other warning. An example with a build.gradle runs with Gradle if that is installed, as it is in
 # CI, and otherwise with Maven. They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python
-# examples need pytest, boto3 and moto. The Go example starts its own server, and needs the packages that
-# scripts/stand-ins/debian-go.sh names.
+# examples need the packages in scripts/requirements.txt. The Go example needs Go, and starts its own server.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
 #   --bugs        applies each scripts/examples/bugs/<example>/<bug>.patch instead. The tests must then fail, and print

@@ -1,5 +1,7 @@
 FROM docker.io/library/golang:1.25
 WORKDIR /src
-COPY go.* *.go ./
-RUN go mod tidy && go build -o /usr/local/bin/worker
+COPY go.mod go.sum ./
+RUN go mod download
+COPY *.go ./
+RUN go build -o /usr/local/bin/worker
 CMD ["worker"]

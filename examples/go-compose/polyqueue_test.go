@@ -51,7 +51,7 @@ func newAccount(t *testing.T) *account {
 // client returns an SQS client whose access key selects the account.
 func (a *account) client() *sqs.Client {
 	keys := credentials.NewStaticCredentialsProvider(a.AccessKeyID, a.SecretAccessKey, "")
-	return newClient(aws.Config{Region: a.Region, Credentials: keys}, endpoint())
+	return sqs.New(sqs.Options{Region: a.Region, Credentials: keys, BaseEndpoint: aws.String(endpoint())})
 }
 
 // expect waits until the events that the query describes have happened.

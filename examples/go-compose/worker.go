@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"log"
-	"os"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -35,7 +34,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	w, err := newWorker(ctx, newClient(cfg, os.Getenv("AWS_ENDPOINT_URL_SQS")))
+	w, err := newWorker(ctx, sqs.NewFromConfig(cfg))
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -45,15 +44,6 @@ func main() {
 			time.Sleep(time.Second)
 		}
 	}
-}
-
-// newClient connects to the endpoint, or to AWS if it is empty.
-func newClient(cfg aws.Config, endpoint string) *sqs.Client {
-	return sqs.NewFromConfig(cfg, func(options *sqs.Options) {
-		if endpoint != "" {
-			options.EndpointResolver = sqs.EndpointResolverFromURL(endpoint)
-		}
-	})
 }
 
 func newWorker(ctx context.Context, client *sqs.Client) (*worker, error) {

@@ -20,6 +20,7 @@ provide_image() {
       check "$image has a stand-in" aws_cli_stand_in "$image"
       return
     fi
+    [[ $image != */golang:* ]] || command -v go >/dev/null || skip "images cannot be pulled, and a stand-in needs Go"
     if [[ -z $stand_in_base ]]; then
       jdk=$(newest_jdk) || skip "images cannot be pulled, and the stand-ins need JDK 25"
       check "images cannot be pulled, so a base image for their stand-ins is built" make_base "$work/root"
@@ -81,14 +82,22 @@ aws_cli_stand_in() {
   rm -rf "$work/aws-cli"
 }
 
+# Copies this machine's Go into a directory, with the example's modules, because a container may have no way to get them
+add_go() {
+  cp -RL "$(go env GOROOT)" "$1/go"
+  (cd examples/go-compose && GOMODCACHE=$1/modules go mod download -modcacherw)
+}
+
 stand_in() {
+  local context
+  context=$(mktemp -d "$work/stand-in.XXXXXX")
+  [[ $1 != */golang:* ]] || add_go "$context"
   case $1 in
     */maven:*) echo "ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/maven/bin:/opt/java/openjdk/bin:\$PATH" ;;
     */eclipse-temurin:*) echo "ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/java/openjdk/bin:\$PATH" ;;
     */golang:*)
-      echo 'RUN apt-get update -q && apt-get install -y -q --no-install-recommends' \
-        'golang-go golang-github-aws-aws-sdk-go-v2-dev'
-      echo 'COPY debian-go.sh /usr/local/bin/go'
+      echo 'COPY . /opt'
+      echo "ENV GOMODCACHE=/opt/modules CGO_ENABLED=0 PATH=/opt/go/bin:\$PATH"
       ;;
     */postgres:*)
       echo "ENV PATH=/usr/lib/postgresql/18/bin:\$PATH PGDATA=/var/lib/postgresql/18/docker"
@@ -99,5 +108,5 @@ stand_in() {
       echo 'CMD ["postgres"]'
       ;;
     *) return 1 ;;
-  esac | { echo "FROM $stand_in_base"; cat; } | DOCKER_BUILDKIT=1 docker build --tag "$1" --file - scripts/stand-ins
+  esac | { echo "FROM $stand_in_base"; cat; } | DOCKER_BUILDKIT=1 docker build --tag "$1" --file - "$context"
 }
