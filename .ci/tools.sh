@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs what a new machine lacks, from Debian or conda-forge, and adds it to PATH. Sourced by .ci/run.
+# Installs what a new machine lacks, from Debian, conda-forge or PyPI, and adds it to PATH. Sourced by .ci/run.
 : "${scratch:?}" "${user_home:?}"
 
 tools=${XDG_CACHE_HOME:-$user_home/.cache}/polyqueue-ci
@@ -42,6 +42,38 @@ install_linters() {
   PATH=$scratch/bin:$PATH
 }
 
+# Any Go that is new enough for the example, which Debian 12's is not
+install_go() {
+  local needed found
+  needed=$(awk '$1 == "go" { print $2 }' examples/go-compose/go.mod)
+  found=$(GOTOOLCHAIN=local go env GOVERSION 2>/dev/null || true)
+  if ! printf '%s\n' "go$needed" "$found" | sort -C -V; then
+    conda_install go "go-nocgo>=$needed"
+    ln -s "$tools/go/bin/go" "$scratch/bin"
+    unset GOROOT
+  fi
+  export GOCACHE=$tools/go-build GOMODCACHE=$tools/go-modules
+  export GOENV=${GOENV:-$user_home/.config/go/env} # may name a proxy
+}
+
+# Creates a virtual environment, unless an earlier run has, with the same Python and requirements
+install_python_packages() {
+  local python=python3 venv=$tools/venv wanted
+  if ! python3 -c 'import ensurepip, sys; assert sys.version_info >= (3, 10)' 2>/dev/null; then
+    apt_install python3-venv
+    python=/usr/bin/python3
+  fi
+  wanted=$("$python" -VV && cat scripts/requirements.txt)
+  if [[ ! -x $venv/bin/python3 || ! -f $venv/packages || $(< "$venv/packages") != "$wanted" ]]; then
+    "$python" -m venv --clear "$venv"
+    HOME=$user_home "$venv/bin/pip" install -q --no-compile -r scripts/requirements.txt
+    # The tests write no bytecode. They import little or nothing of these three, which take a minute to compile
+    "$venv/bin/python3" -m compileall -qq -j 0 -x '/site-packages/(oci|cfnlint|sympy)/' "$venv/lib" || true
+    echo "$wanted" > "$venv/packages"
+  fi
+  PATH=$venv/bin:$PATH
+}
+
 # Everything that the stages need besides Java and Maven. Runs in the clone
 install_tools() {
   [[ ! -d $scratch/bin ]] || return 0
@@ -57,21 +89,15 @@ install_tools() {
   { command -v xvfb-run && command -v xauth; } >/dev/null || missing+=(xvfb xauth)
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing+=(postgresql) # the bundled one has no pg_dump
   [[ -d /usr/share/i18n/locales ]] || missing+=(locales)
-  [[ -x /usr/bin/go && -d /usr/share/gocode/src/github.com/aws/aws-sdk-go-v2 ]] ||
-    missing+=(golang-go golang-github-aws-aws-sdk-go-v2-dev)
-  export GOCACHE=$tools/go-build
   ((${#missing[@]} == 0)) || apt_install "${missing[@]}"
 
-  # Debian 12's versions of these are too old
+  # Debian 12's version is too old
   if ! node -e 'const [major, minor] = process.versions.node.split("."); process.exit(major * 100 + +minor < 2019 ? 1 : 0)' 2>/dev/null; then
     conda_install node 'nodejs>=22'
     PATH=$tools/node/bin:$PATH
   fi
-  if ! python3 -c 'import boto3, flask, moto, pip, pytest, sys, xdist
-assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,) and int(boto3.__version__.split(".")[1]) >= 28' 2>/dev/null; then
-    conda_install python python pip pytest pytest-xdist boto3 'moto>=5'
-    PATH=$tools/python/bin:$PATH
-  fi
+  install_go
+  install_python_packages
   # For CloudsIT. Java 18 added jwebserver
   if ! { command -v jwebserver || compgen -G '/usr/lib/jvm/*/bin/jwebserver'; } >/dev/null; then
     conda_install jdk 'openjdk>=21'

@@ -26,6 +26,20 @@ updates:
     groups:
       node:
         patterns: ['*']
+  - package-ecosystem: pip
+    directory: /scripts
+    schedule:
+      interval: monthly
+    groups:
+      python:
+        patterns: ['*']
+  - package-ecosystem: gomod
+    directory: /examples/go-compose
+    schedule:
+      interval: monthly
+    groups:
+      go:
+        patterns: ['*']
   - package-ecosystem: docker
     directory: /
     schedule:

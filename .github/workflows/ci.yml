@@ -40,7 +40,10 @@ jobs:
         with:
           python-version: ${{ matrix.python }}
       - if: matrix.stage != 'quick' && matrix.stage != 'static'
-        run: pip install pytest pytest-xdist boto3 'moto[server]'
+        uses: actions/setup-go@v6
+        with:
+          go-version-file: examples/go-compose/go.mod
+          cache: false
       - if: matrix.stage != 'quick' && matrix.stage != 'static'
         uses: ./.github/actions/install-linters
       - run: .ci/run ${{ matrix.stage }}
@@ -123,7 +126,8 @@ jobs:
         working-directory: examples/python-worker
         run: |
           source ../../scripts/cache.sh
-          python -m pip install boto3 "$cache"/pytest_polyqueue-*.whl
+          grep -E '^(boto3|pytest)==' ../../scripts/requirements.txt > ../../target/requirements.txt
+          python -m pip install "$cache"/pytest_polyqueue-*.whl -r ../../target/requirements.txt
           CI=false python -m pytest --junitxml=../../target/pytest.xml
           java -jar "$cache/polyqueue.jar" stop | grep '^Stopped'
       - name: Run a Node example with the kept server, and stop it
@@ -169,7 +173,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: '3.14'
-      - run: pip install build 'flit_core<4' twine pytest boto3
+      - run: grep -E '^(boto3|pytest)==' scripts/requirements.txt | xargs pip install build 'flit_core<4' twine
       - run: scripts/release.sh "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
 
   containers:

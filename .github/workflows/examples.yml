@@ -27,9 +27,16 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: '3.14'
-      - run: pip install pytest boto3 'moto[dynamodb]'
+      - if: startsWith(matrix.example, 'python-')
+        run: |
+          python -m venv "$RUNNER_TEMP/venv"
+          "$RUNNER_TEMP/venv/bin/pip" install -r scripts/requirements.txt
+          echo "$RUNNER_TEMP/venv/bin" >> "$GITHUB_PATH"
       - if: matrix.example == 'go-compose'
-        run: sudo apt-get update -q && sudo apt-get install -y -q golang-go golang-github-aws-aws-sdk-go-v2-dev
+        uses: actions/setup-go@v6
+        with:
+          go-version-file: examples/go-compose/go.mod
+          cache: false
       - if: matrix.example == 'mns' # .ci/run tests it with Gradle, so this run uses Maven
         run: sudo rm -f "$(command -v gradle)"
       - run: scripts/install.sh

@@ -64,7 +64,10 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: '3.14'
-      - run: pip install pytest pytest-xdist boto3 'moto[server]'
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: examples/go-compose/go.mod
+          cache: false
       - uses: ./.github/actions/install-linters
       - run: .ci/run
       - name: Test the upgrade from the latest release
@@ -99,7 +102,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: '3.14'
-      - run: pip install build 'flit_core<4' twine pytest boto3
+      - run: grep -E '^(boto3|pytest)==' scripts/requirements.txt | xargs pip install build 'flit_core<4' twine
       - run: scripts/release.sh "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v7
         with:

@@ -1,4 +1,4 @@
-"""These tests need a server at POLYQUEUE_URL, boto3, moto and pytest-xdist. OtherLanguagesIT runs them."""
+"""These tests need a server at POLYQUEUE_URL, and scripts/requirements.txt. OtherLanguagesIT runs them."""
 
 import os
 from pathlib import Path

@@ -1,12 +1,27 @@
 import re
 from pathlib import Path
 
-README = (Path(__file__).parents[1] / "README.md").read_text(encoding="utf-8")
+import pytest
+
+ROOT = Path(__file__).parents[3]
 
 
-def test_the_sqs_tutorial_passes(project):
-    """The OCI Queue and MNS sections need SDKs that CI does not install."""
-    for name, text in re.findall(r"```\w+\n# (\S+)\n(.*?)```", README, re.DOTALL):
+def save_files(project, page):
+    """Saves each code block whose first line names a file."""
+    for name, text in re.findall(r"```\w+\n# (\S+)\n(.*?)```", (ROOT / page).read_text(encoding="utf-8"), re.DOTALL):
         (project.path / name).write_text(text)
 
-    project.runpytest_subprocess("test_sqs.py", "test_consumer.py").assert_outcomes(passed=3, warnings=0)
+
+@pytest.mark.parametrize(
+    ("file", "tests"), [("test_sqs.py", 2), ("test_oci.py", 1), ("test_mns.py", 1), ("test_consumer.py", 1)]
+)
+def test_the_tutorial_passes(project, file, tests):
+    save_files(project, "clients/python/README.md")
+
+    project.runpytest_subprocess(file).assert_outcomes(passed=tests, warnings=0)
+
+
+def test_the_celery_recipe_passes(project):
+    save_files(project, "docs/guides/testing-frameworks.md")
+
+    project.runpytest_subprocess("test_tasks.py", timeout=180).assert_outcomes(passed=2, warnings=0)

@@ -37,6 +37,8 @@ class OtherLanguagesIT {
             "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,)'";
     static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'";
 
+    private static final String IMPORTS = "import alibabacloud_mns_open20220119, boto3, celery, mns, moto, oci, xdist";
+
     private static final String QUEUES = """
             sqs: {queues: [{name: alike}]}
             oci:
@@ -139,7 +141,7 @@ class OtherLanguagesIT {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void thePytestPluginWorks() throws Exception {
-        assumeInstalled("python", HAS_PYTEST + " && python3 -c 'import boto3, moto, xdist'");
+        assumeInstalled("python", HAS_PYTEST + " && python3 -c '%s' # see scripts/requirements.txt".formatted(IMPORTS));
         output("python", "python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider");
     }
 
