@@ -3245,6 +3245,7 @@ components:
           description: The ID as the API shows it; absent if unknown
         messageGroup:
           type: string
+          description: "The message group or, in OCI, the channel"
         body:
           type: string
           description: Absent if the message was sent before the server started

@@ -139,7 +139,7 @@ paths:
           type: string
       - name: messageGroup
         in: query
-        description: Message group
+        description: "The message group or, in OCI, the channel"
         schema:
           type: string
       - name: body
@@ -1346,6 +1346,7 @@ components:
           description: The ID as the API shows it; absent if unknown
         messageGroup:
           type: string
+          description: "The message group or, in OCI, the channel"
         body:
           type: string
           description: Absent if the message was sent before the server started

@@ -303,6 +303,7 @@ export interface EventCriteria extends InConsumerGroup {
   /** Compares fields, body and bodyContains only with the body as it was sent. */
   raw?: boolean;
   messageId?: string;
+  /** The message group or OCI channel. */
   messageGroup?: string;
   /** The subscription's name, ARN or endpoint, or the name of its queue or function. */
   subscription?: string;
@@ -326,6 +327,7 @@ export interface QueueEvent {
   /** The subscription's queue or address, or the phone number that was published to. */
   endpoint?: string;
   messageId?: string;
+  /** The message group or OCI channel. */
   messageGroup?: string;
   /** Absent if the message was sent before the server started. */
   body?: string;

@@ -294,7 +294,7 @@ class Polyqueue:
             raw: compares ``fields``, ``body`` and ``body_contains`` only with the body as it was sent. By default, they
                 also match inside Base64 and inside envelopes such as the one SNS adds.
             message_id: the message ID.
-            message_group: the message group.
+            message_group: the message group or OCI channel.
             after: matches only events that came after the event or request with this ``number``.
             at_least: the minimum number of events. Defaults to 1.
             exactly: the exact number of events. Use it instead of ``at_least``. To catch extra events, the check counts

@@ -57,7 +57,7 @@ operations:
         schema: {type: string}
       messageGroup:
         in: query
-        description: Message group
+        description: The message group or, in OCI, the channel
         schema: {type: string}
       body: {in: query, description: The complete body, schema: {type: string}}
       bodyContains: {in: query, description: Text to find in the body, schema: {type: string}}

@@ -16,7 +16,6 @@ import dev.polyqueue.engine.task.DestinationResolver;
 import dev.polyqueue.engine.task.StepContext;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +150,8 @@ class BulkActionRunner {
                         now,
                         queue.isFifo() ? message.messageGroup() : null))
                 .toList();
-        List<Settled> results = Collections.nCopies(receipts.size(), Settled.DONE);
+        List<Settled> results =
+                step.done().stream().map(message -> Settled.done(message.id())).toList();
         switch (selection.action()) {
             case DELETE -> observer.deleted(queue, receipts, results);
             case RELEASE ->

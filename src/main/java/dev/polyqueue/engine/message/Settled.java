@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The result of deleting a delivery or changing its visibility.
  *
  * @param receipt the new receipt after a visibility change, else null
- * @param messageId the message's ID after a visibility change, else 0. A FIFO queue's receipt does not have it
+ * @param messageId the message's ID after a visibility change or a bulk action, else 0. A FIFO queue's receipt does not
+ *     have it
  * @param late whether the message's row proves that the receive's visibility timeout had ended; see
  *     {@code Settlement.isLate}
  */
@@ -24,6 +25,10 @@ public record Settled(Outcome outcome, @Nullable Receipt receipt, long messageId
     public static final Settled DONE = new Settled(Outcome.DONE, null, 0, false);
     public static final Settled GONE = new Settled(Outcome.GONE, null, 0, false);
     public static final Settled STALE = new Settled(Outcome.STALE, null, 0, false);
+
+    public static Settled done(long messageId) {
+        return new Settled(Outcome.DONE, null, messageId, false);
+    }
 
     public static Settled moved(Receipt receipt) {
         return moved(receipt, receipt.id());

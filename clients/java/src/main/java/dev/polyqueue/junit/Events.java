@@ -170,7 +170,7 @@ public final class Events {
         return with("messageId", id);
     }
 
-    /** The message is in this message group. */
+    /** The message is in this message group or OCI channel. */
     public Events messageGroup(String name) {
         return with("messageGroup", name);
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     single subscription
  * @param endpoint that subscription's queue or address, or the phone number that was published to
  * @param messageId the message ID; null if unknown
- * @param messageGroup the message group; null if the message has none
+ * @param messageGroup the message group or OCI channel; null if the message has none
  * @param body the body as sent; null if the message was sent before the server started
  * @param decodedBody the body with Base64 and envelopes removed; equal to {@code body} if there are none
  * @param attributes the message attributes by name; binary values are in Base64

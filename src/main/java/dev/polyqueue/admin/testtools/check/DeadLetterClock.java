@@ -196,12 +196,21 @@ class DeadLetterClock {
                     throw failure(inTime);
                 }
                 handled = latestDelivery();
-                int receives = receives();
-                boolean settled = mappingInspector.of(sources).isEmpty() ? awaitConsumer() : awaitFunction();
-                if (!settled && receives() <= receives) { // a newer delivery gets its own time
+                if (!awaitProcessing()) {
                     endVisibilityTimeouts();
                 }
             }
+        }
+
+        /** Returns whether the clock need not move. A newer delivery gets its own time, even if it has succeeded. */
+        private boolean awaitProcessing() {
+            int receives;
+            boolean settled;
+            do {
+                receives = receives();
+                settled = mappingInspector.of(sources).isEmpty() ? awaitConsumer() : awaitFunction();
+            } while (!settled && receives() > receives && !deadline.hasPassed());
+            return settled;
         }
 
         private boolean awaitDelivery() {

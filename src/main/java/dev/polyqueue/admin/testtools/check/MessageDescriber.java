@@ -6,7 +6,9 @@ import dev.polyqueue.admin.MessageBodies.Wrapper;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
@@ -38,11 +40,22 @@ final class MessageDescriber {
     /** How many skipped or dropped messages are searched for a near miss. Each is matched against its filters again. */
     private static final int MAX_EXPLAINED = 200;
 
+    /** @param place the {@link EventSource#identity} of an OCI FIFO queue's messages, or of its dead letters */
+    private record FifoChannel(Object place, @Nullable String name) {
+
+        FifoChannel(MessageCopy copy) {
+            this(copy.source().identity(), copy.last().message().messageGroup());
+        }
+    }
+
+    private final History history;
     private final SourceNameResolver names;
     private final ClockRegistry clocks;
     private final MappingInspector mappingInspector;
 
-    MessageDescriber(SourceNameResolver names, ClockRegistry clocks, MappingInspector mappingInspector) {
+    MessageDescriber(
+            History history, SourceNameResolver names, ClockRegistry clocks, MappingInspector mappingInspector) {
+        this.history = history;
         this.names = names;
         this.clocks = clocks;
         this.mappingInspector = mappingInspector;
@@ -55,19 +68,56 @@ final class MessageDescriber {
     String states(List<MessageCopy> copies) {
         Set<MessageEvent> nearMisses =
                 nearFilterMisses(copies.stream().map(MessageCopy::last)).collect(Collectors.toSet());
+        Map<FifoChannel, List<MessageCopy>> batches = batchesInFlight(copies);
         Map<Object, List<MessageCopy>> alike = copies.stream()
                 .collect(Collectors.groupingBy(
-                        copy -> List.of(groupingKey(copy), nearMisses.contains(copy.last())),
+                        copy -> List.of(
+                                groupingKey(copy),
+                                nearMisses.contains(copy.last()),
+                                batchAhead(copy, batches).isEmpty()),
                         LinkedHashMap::new,
                         Collectors.toList()));
         return alike.values().stream()
                 .limit(MAX_LINES)
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
+                        + busyChannel(batchAhead(same.get(0), batches))
                         + (same.size() == 1
                                 ? "."
                                 : " (and " + FailureTexts.count(same.size() - 1, "other") + " like it).")
                         + failure(same.get(0)))
                 .collect(Collectors.joining("", "", envelopeHint(alike.values())));
+    }
+
+    /** Reads the history again, because the batch that holds up a message need not be among the described ones. */
+    private Map<FifoChannel, List<MessageCopy>> batchesInFlight(List<MessageCopy> described) {
+        Set<String> accounts = described.stream()
+                .filter(MessageDescriber::isInFifoChannel)
+                .map(copy -> copy.source().account())
+                .collect(Collectors.toSet());
+        return MessageCopy.of(history.sinceReset(accounts)).stream()
+                .filter(copy -> isInFifoChannel(copy) && copy.isInFlight(now(copy)))
+                .collect(Collectors.groupingBy(FifoChannel::new));
+    }
+
+    private static boolean isInFifoChannel(MessageCopy copy) {
+        return copy.source() instanceof InQueue in && in.queue().hasFifoChannels();
+    }
+
+    /** The messages in flight that a visible message waits for. They can be later ones of its channel. */
+    private List<MessageCopy> batchAhead(MessageCopy copy, Map<FifoChannel, List<MessageCopy>> batches) {
+        boolean isVisible = copy.isPending() && copy.last().type() != EventType.DEDUPLICATED && !isHidden(copy);
+        return isVisible ? batches.getOrDefault(new FifoChannel(copy), List.of()) : List.of();
+    }
+
+    /** Continues a state, as in "; its channel eu is busy while message 7 is in flight"; empty without a batch. */
+    private String busyChannel(List<MessageCopy> batch) {
+        if (batch.isEmpty()) {
+            return "";
+        }
+        MessageEvent first = batch.get(0).last();
+        return "; its channel " + first.message().messageGroup() + " is busy while message " + names.messageId(first)
+                + (batch.size() == 1 ? " is" : " and " + FailureTexts.count(batch.size() - 1, "other") + " are")
+                + " in flight";
     }
 
     /** Says, on a new line for each consumer group, that a fault's duplicate is waiting in it. */
@@ -232,7 +282,8 @@ final class MessageDescriber {
                 : "never deleted";
         return switch (last.type()) {
             case DEDUPLICATED ->
-                "was discarded by " + where + " because it has the same deduplication ID as an earlier message";
+                "was discarded by " + where + " because it has the same deduplication ID as an earlier message"
+                        + deduplicationScope(copy);
             case SENT ->
                 isHidden(copy)
                         ? "is delayed in " + where + remaining
@@ -264,6 +315,14 @@ final class MessageDescriber {
             case PUSH_ABANDONED ->
                 "was abandoned by " + where + " after " + FailureTexts.count(last.attempts(), "attempt") + reason;
         };
+    }
+
+    private static String deduplicationScope(MessageCopy duplicate) {
+        return duplicate.source() instanceof InQueue in && in.queue().hasFifoChannels()
+                ? " in its channel " + duplicate.last().message().messageGroup()
+                        + ", within the deduplication window of "
+                        + FailureTexts.duration(in.queue().settings().deduplicationWindow())
+                : "";
     }
 
     /** The batching window in which the message may be waiting; empty if its latest delivery has had an outcome. */

@@ -10,6 +10,7 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -82,7 +83,12 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     sent.duplicate() ? EventType.DEDUPLICATED : sent.dropped() ? EventType.DROPPED : EventType.SENT,
                     now,
                     new InQueue(queue, messages.get(i).recipients()),
-                    logged(sent.id(), sent.sequence(), message.messageGroup(), message.body(), message.attributes()),
+                    logged(
+                            sent.id(),
+                            sent.sequence(),
+                            group(message.channel(), message.messageGroup()),
+                            message.body(),
+                            message.attributes()),
                     sent.visibleAt(),
                     0,
                     ""));
@@ -105,7 +111,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     logged(
                             message.id(),
                             message.sequence(),
-                            message.messageGroup(),
+                            group(message.channel(), message.messageGroup()),
                             message.body(),
                             message.attributes()),
                     delivery.receipt().visibleAt(),
@@ -133,10 +139,11 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             }
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
                 String reason = dropReasons.isEmpty() ? null : dropReasons.remove(receipts.get(i));
+                long id = results.get(i).messageId();
                 events.add(
                         reason == null
-                                ? settled(EventType.DELETED, now, queue, receipts.get(i), 0, "")
-                                : settled(EventType.DROPPED, now, queue, receipts.get(i), 0, reason));
+                                ? settled(EventType.DELETED, now, queue, receipts.get(i), id, 0, "")
+                                : settled(EventType.DROPPED, now, queue, receipts.get(i), id, 0, reason));
             }
         }
         add(queue, events);
@@ -158,7 +165,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             }
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
                 EventType type = timeout == 0 ? EventType.RELEASED : EventType.EXTENDED;
-                events.add(settled(type, now, queue, receipt, now + timeout, reason(changes.get(i))));
+                long id = results.get(i).messageId();
+                events.add(settled(type, now, queue, receipt, id, now + timeout, reason(changes.get(i))));
             }
         }
         add(queue, events);
@@ -197,15 +205,19 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                 receipts.stream()
                         .filter(receipt ->
                                 receipt.consumerGroupId() == queue.primary().id()) // not purged meanwhile
-                        .map(receipt -> settled(EventType.INVOKE_FAILED, now, queue, receipt, 0, reason))
+                        .map(receipt -> settled(EventType.INVOKE_FAILED, now, queue, receipt, 0, 0, reason))
                         .toList());
     }
 
-    /** On FIFO queues, a receipt holds the sequence number instead of the message ID. */
+    /**
+     * On FIFO queues, a receipt holds the sequence number instead of the message ID.
+     *
+     * @param messageId 0 if unknown
+     */
     private static LoggedEvent settled(
-            EventType type, long now, Queue queue, Receipt receipt, long visibleAt, String reason) {
+            EventType type, long now, Queue queue, Receipt receipt, long messageId, long visibleAt, String reason) {
         LoggedMessage message = queue.isFifo()
-                ? logged(0, receipt.id(), receipt.messageGroup(), null, Attributes.NONE)
+                ? logged(messageId, receipt.id(), receipt.messageGroup(), null, Attributes.NONE)
                 : new LoggedMessage(receipt.id());
         InQueue source = InQueue.of(queue, receipt.consumerGroupId());
         return new LoggedEvent(type, now, source, message, visibleAt, receipt.receiveCount(), reason);
@@ -373,6 +385,11 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                 0,
                 push.failures() + 1,
                 reason);
+    }
+
+    /** Events show an OCI channel as the message group, on standard queues too. */
+    private static @Nullable String group(@Nullable Channel channel, @Nullable String messageGroup) {
+        return channel == null ? messageGroup : channel.name();
     }
 
     /** Keeps the system attributes, because they determine which text a subscription's filter is applied to. */

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     endpoint
  * @param endpoint the subscription's endpoint, without a password, or the phone number that was published to
  * @param messageId the ID as the API shows it; absent if unknown
+ * @param messageGroup the message group or, in OCI, the channel
  * @param body absent if the message was sent before the server started
  * @param decodedBody the decoded content, if the body is Base64 or an envelope
  * @param attributes the message attributes by name; binary values are in Base64

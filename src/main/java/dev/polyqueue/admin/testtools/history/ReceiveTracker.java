@@ -25,11 +25,20 @@ final class ReceiveTracker {
     /** @param reason a sentence with both figures, without its final period */
     record Late(long messageId, String reason) {}
 
-    /** Identifies one receive of a message. Unlike a receipt, it is unaffected by visibility changes. */
-    private record Key(int consumerGroupId, long id, long receivedAt, int receiveCount) {
+    /**
+     * Identifies one receive of a message. Unlike a receipt, it is unaffected by visibility changes.
+     *
+     * @param id in a FIFO queue, the sequence number, which is unique only within its message group
+     */
+    private record Key(int consumerGroupId, @Nullable String messageGroup, long id, long receivedAt, int receiveCount) {
 
         Key(Receipt receipt) {
-            this(receipt.consumerGroupId(), receipt.id(), receipt.receivedAt(), receipt.receiveCount());
+            this(
+                    receipt.consumerGroupId(),
+                    receipt.messageGroup(),
+                    receipt.id(),
+                    receipt.receivedAt(),
+                    receipt.receiveCount());
         }
     }
 
@@ -114,7 +123,9 @@ final class ReceiveTracker {
     }
 
     synchronized void purged(int consumerGroupId, Set<Long> messageIds) {
-        open.keySet().removeIf(key -> key.consumerGroupId == consumerGroupId && messageIds.contains(key.id));
+        open.entrySet()
+                .removeIf(receive -> receive.getKey().consumerGroupId == consumerGroupId
+                        && messageIds.contains(receive.getValue().messageId));
     }
 
     private @Nullable Late late(

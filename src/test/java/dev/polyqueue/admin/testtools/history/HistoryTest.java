@@ -136,6 +136,26 @@ class HistoryTest {
                 .containsExactly(EventType.SENT, EventType.RECEIVED, EventType.DELETED);
     }
 
+    /** Two servers can give the same number to messages of different channels. */
+    @Test
+    void receivesInTwoMessageGroupsMayShareASequenceNumber() {
+        Queue fifo = new Queue(2, queue.key(), QueueKind.FIFO, queue.definition(), queue.consumerGroups(), 0, 0, 1);
+        Message first = new Message(7, new byte[1], Attributes.NONE, 1, 0, null, "eu", 5, null);
+        Message second = new Message(8, new byte[1], Attributes.NONE, 1, 0, null, "us", 5, null);
+        List<Receipt> receipts =
+                List.of(new Receipt(2, 1, 0, 2, 5, 1, 1, 1, "eu"), new Receipt(2, 1, 0, 2, 5, 1, 1, 1, "us"));
+        recorder.received(
+                new Receive(fifo, fifo.primary(), 1, 1, 0, () -> true, null),
+                List.of(new Delivery(first, receipts.get(0), 1), new Delivery(second, receipts.get(1), 1)));
+
+        recorder.deleted(fifo, receipts, List.of(Settled.STALE, Settled.STALE));
+
+        assertThat(allEvents())
+                .filteredOn(event -> event.type() == EventType.LATE_DELETE)
+                .extracting(event -> event.message().id())
+                .containsExactly(7L, 8L);
+    }
+
     @Test
     void listenersAreNotifiedAboutTheirAccountsUntilTheyEnd() {
         AtomicInteger heard = new AtomicInteger();
