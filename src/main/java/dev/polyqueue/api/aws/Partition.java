@@ -1,5 +1,9 @@
 package dev.polyqueue.api.aws;
 
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** A separate part of AWS, with its own ARNs and domain, as listed in botocore's {@code partitions.json}. */
 public enum Partition {
     CHINA("aws-cn", "cn-", "amazonaws.com.cn"),
@@ -12,6 +16,11 @@ public enum Partition {
     STANDARD("aws", "", "amazonaws.com");
 
     private static final Partition[] ALL = values();
+
+    /** A regular expression for any {@link #dnsSuffix}. China's comes before the suffix that it begins with. */
+    public static final String ANY_DNS_SUFFIX = Stream.of(ALL)
+            .map(partition -> Pattern.quote(partition.dnsSuffix))
+            .collect(Collectors.joining("|", "(?:", ")"));
 
     private final String id;
     private final String regionPrefix;

@@ -515,6 +515,26 @@ class TemplatesIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"eusc-de-east-1.amazonaws.eu", "cn-north-1.amazonaws.com.cn", "us-iso-east-1.c2s.ic.gov"})
+    void aHandlerGetsLocalUrlsInPlaceOfThoseOfAnyPartition(String domain) {
+        ok(declare("""
+                Resources:
+                  F:
+                    Type: AWS::Lambda::Function
+                    Properties:
+                      Environment: {Variables: {QUEUE: 'https://sqs.%1$s/111122223333/q', SNS: 'https://sns.%1$s'}}
+                """.formatted(domain), Map.of()));
+
+        JsonNode environment = ok(tools.get("functions/F/environment")).at("/variables");
+
+        assertThat(environment.get("QUEUE").stringValue())
+                .startsWith(TestServer.shared().url())
+                .endsWith("/q");
+        assertThat(environment.get("SNS").stringValue())
+                .isEqualTo(TestServer.shared().url());
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1_800, 5_400})
     void aLongTimeoutSuitsAStandInAndAppliesToAHandler(int seconds) {
         ok(declare("""

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools.check;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.api.aws.Partition;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
@@ -29,11 +30,12 @@ import org.springframework.stereotype.Component;
 final class FunctionFinder {
 
     private static final Pattern QUEUE_URL =
-            Pattern.compile("https://sqs\\.([\\w-]+)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})/([\\w.-]+)");
+            Pattern.compile("https://sqs\\.([\\w-]+)\\." + Partition.ANY_DNS_SUFFIX + "/([0-9]{12})/([\\w.-]+)");
 
     /** The endpoints of SQS and SNS, including the legacy, FIPS and dual-stack ones. */
-    private static final Pattern AWS_ENDPOINT = Pattern.compile(
-            "https?://((sqs|sns)(-fips)?\\.[\\w-]+|([\\w-]+\\.)?queue)\\.(amazonaws\\.com(\\.cn)?|api\\.aws)");
+    private static final Pattern AWS_ENDPOINT =
+            Pattern.compile("https?://((sqs|sns)(-fips)?\\.[\\w-]+|([\\w-]+\\.)?queue)\\.(" + Partition.ANY_DNS_SUFFIX
+                    + "|api\\.aws|api\\.amazonwebservices\\.(com\\.cn|eu))");
 
     private final SourceFinder sources;
     private final FunctionRegistry registry;

@@ -40,7 +40,7 @@ record OtherStacks(Exports exports, Translation translation, Findings findings) 
             exports.invent(export, owner.deployment().arn(service, name));
             findings.warn(
                     value.location(),
-                    "no template exports " + export + ", so " + name + " stands in for it. Load that stack's template"
+                    "no template provides " + export + ", so " + name + " stands in for it. Load that stack's template"
                             + " too, or set " + export + " in the template parameters");
         }
         return value;

@@ -11,8 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Moves what templates say about their deployments' accounts and regions to the test's. Other accounts and regions stay
@@ -23,11 +21,9 @@ final class Translation {
     private static final String IN_ARN = ":([\\w*-]{0,63}+):([0-9]{12}|\\*)(?!\\w)";
     private static final Pattern ADDRESS = Pattern.compile("arn:aws[a-z-]{0,20}+:(sqs|sns|lambda)" + IN_ARN);
     private static final Pattern ANY_ARN = Pattern.compile("arn:aws[a-z-]{0,20}+:([\\w*-]{1,63}+)" + IN_ARN);
-    private static final String DOMAINS = Stream.of(Partition.values())
-            .map(partition -> Pattern.quote(partition.dnsSuffix()))
-            .collect(Collectors.joining("|", "(?:", ")"));
-    private static final Pattern QUEUE_URL = Pattern.compile(
-            "https?://(?:sqs\\.([\\w-]{1,63}+)|(?:([\\w-]{1,63}+)\\.)?queue)\\." + DOMAINS + "/([0-9]{12})(?!\\w)");
+    private static final Pattern QUEUE_URL =
+            Pattern.compile("https?://(?:sqs\\.([\\w-]{1,63}+)|(?:([\\w-]{1,63}+)\\.)?queue)\\."
+                    + Partition.ANY_DNS_SUFFIX + "/([0-9]{12})(?!\\w)");
 
     /** A whole value, also in a policy that is written as one text. */
     private static final Pattern WORD = Pattern.compile("(?<![^\"])[\\w-]{1,63}+(?![^\"])");

@@ -19,7 +19,7 @@ public enum SnsErrorShape implements ErrorShape {
     RESOURCE_NOT_FOUND("ResourceNotFound", 404),
     /** What SNS sends when it throttles. It is not in the model, but all SDKs retry it. */
     THROTTLING("Throttling", 400),
-    /** Only for injected faults: the model has it, but Go's SDK and boto3's standard mode do not retry it. */
+    /** Only for injected faults: the model has it, but Go's SDK does not retry it. */
     THROTTLED("Throttled", 429);
 
     private final String code;
