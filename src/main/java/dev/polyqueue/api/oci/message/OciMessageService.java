@@ -70,8 +70,8 @@ class OciMessageService {
                     .toList();
             if (queue.isFifo()
                     && newMessages.stream().map(NewMessage::channel).distinct().count() > 1) {
-                throw OciErrors.invalid(
-                        "All messages of a request to a FIFO queue must have the same channelId; send one request for each channel");
+                throw OciErrors.invalid("All messages of a request to a FIFO queue must have the same channelId;"
+                        + " send one request for each channel");
             }
             return messages.send(queue.engineQueue(), newMessages).thenApply(sent -> stored(queue, sent));
         });

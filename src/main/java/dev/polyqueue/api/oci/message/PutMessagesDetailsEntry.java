@@ -31,8 +31,8 @@ public record PutMessagesDetailsEntry(
      * Creates the message for the engine. The size is checked here and not by a constraint, because the limit depends
      * on the queue.
      *
-     * @throws OciException if content and attributes are larger than the queue allows, or if a FIFO queue misses the
-     *     channel or the deduplication ID
+     * @throws OciException if content and attributes are larger than the queue allows, or if a message for a FIFO
+     *     queue lacks a channel or a deduplication ID
      */
     public NewMessage toMessage(OciQueue queue) {
         byte[] body = content.getBytes(StandardCharsets.UTF_8);

@@ -107,7 +107,7 @@ public record CreateQueueDetails(
     }
 
     private QueueDefinition asFifo(QueueDefinition definition) {
-        Capabilities.of(capabilities).checkSuitFifo();
+        Capabilities.of(capabilities).checkAllowedForFifo();
         return Objects.requireNonNullElse(fifoConfig, FifoQueueConfig.NONE).applyTo(definition);
     }
 }

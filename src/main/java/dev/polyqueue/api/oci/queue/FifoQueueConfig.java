@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a FIFO queue, which cannot be changed later (contract section 3.8). A standard queue ignores them at
- * its creation, whatever their values.
+ * its creation.
  *
  * @param isContentBasedDedupEnabled whether the content stands in for a missing deduplication ID. Default: FALSE
  * @param deduplicationWindowSeconds how long a duplicate is recognized. Default: 300

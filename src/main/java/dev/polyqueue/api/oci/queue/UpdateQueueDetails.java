@@ -66,7 +66,7 @@ public record UpdateQueueDetails(
             fifoConfig.checkRepeats(before);
         }
         if (before.isFifo()) {
-            requested.checkSuitFifo();
+            requested.checkAllowedForFifo();
         }
         Revision revision = Revision.of(before.engineQueue()).withDefinition(applyTo(before.definition()));
         if (capabilities == null || requested.supportsConsumerGroups() == before.supportsConsumerGroups()) {

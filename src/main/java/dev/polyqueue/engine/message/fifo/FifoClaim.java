@@ -176,8 +176,11 @@ final class FifoClaim {
         }
     }
 
+    /** A peek is stored like a release. Otherwise, a server whose time is just behind would find the channel busy. */
     private long hiddenUntil(Head head) {
-        return request.hiddenUntil(head.sentAt(), now);
+        return inChannels() && request.visibilityTimeoutMillis() == 0
+                ? Math.min(head.sentAt(), now)
+                : request.hiddenUntil(head.sentAt(), now);
     }
 
     private boolean inChannels() {
@@ -266,12 +269,12 @@ final class FifoClaim {
             Head first = heads.get(0);
             LongSummaryStatistics timeouts =
                     taken.stream().mapToLong(FifoClaim.this::hiddenUntil).summaryStatistics();
-            // In a channel, each later change reads the messages up to the last one seen, so that must stay close.
+            // In a channel, only the taken messages count as seen, because each later change reads all that are.
             List<Head> seen = inChannels() ? taken : heads;
             return new NewHead(
                     group.group(),
                     group.version(),
-                    taken.isEmpty() ? Math.max(now, first.visibleAt()) : timeouts.getMax(),
+                    Math.max(now, taken.isEmpty() ? first.visibleAt() : timeouts.getMax()),
                     first.key().sequence(),
                     seen.isEmpty() ? 0 : seen.get(seen.size() - 1).key().sequence(),
                     inChannels() && !taken.isEmpty() ? Long.valueOf(timeouts.getMin()) : null);

@@ -282,9 +282,11 @@ public class FifoDeliveryRepository {
         for (NewFifoDelivery row : rows) {
             Tail tail = locks.tail(row.group());
             long first = tail.firstSequence();
-            long readyAt = tail.empty() ? row.visibleAt() : tail.readyAt();
+            long readyAt = tail.readyAt();
             if (tail.empty() || row.sequence() < first) {
                 first = row.sequence();
+                // With its old time, the group could move behind the watermark.
+                readyAt = tail.empty() ? row.visibleAt() : Math.max(readyAt, row.visibleAt());
                 // A new row gets a higher version than any deleted row of this group that PostgreSQL still keeps.
                 long version = tail.version() == 0 ? row.sequence() : tail.version();
                 heads.add(new NewHead(row.group(), version, readyAt, first, 0, null));

@@ -80,6 +80,24 @@ class FifoDeadLetterIT {
     }
 
     @Test
+    void aChannelIsFoundAtOnceAfterADeadLetterHasGoneInFrontOfItsOthers() {
+        queue.put("b", "b1");
+        queue.put("a", "a1");
+        queue.put("b", "b2");
+        Received first = queue.get("b").get(0);
+        queue.get("a");
+        queue.hide(first, 100).ok();
+        queue.pass(31);
+        assertThat(queue.counts("")).containsExactly(0, 1, 2, 0);
+        queue.pass(1);
+        assertThat(contents(deadLetters.get())).containsExactly("a1");
+
+        queue.hide(first, 0).ok();
+
+        assertThat(contents(deadLetters.get())).containsExactly("b1", "b2");
+    }
+
+    @Test
     void deadLettersAreReadByChannelAndOneBatchAtATime() {
         queue.put("a", "a1", "a2");
         queue.put("b", "b1");

@@ -100,8 +100,10 @@ class FifoGetIT {
 
         assertThat(queue.delete(batch.get(1))).isEqualTo(404);
         queue.hide(batch.get(1), 0).refused(404, "NotAuthorizedOrNotFound");
-        assertThat(queue.delete(batch.get(2))).isEqualTo(204);
+        queue.hide(batch.get(2), 10).ok();
         assertThat(queue.delete(again)).isEqualTo(204);
+        queue.assertBusy("a");
+        assertThat(queue.delete(batch.get(2))).isEqualTo(204);
     }
 
     @Test
@@ -115,6 +117,18 @@ class FifoGetIT {
         assertThat(queue.counts("")).containsExactly(2, 0, 0, 0);
         assertThat(queue.delete(peeked.get(0))).isEqualTo(204);
         assertThat(contents(queue.get())).containsExactly("2");
+    }
+
+    /** Moving the clock back leaves the rows as a server whose time is behind would find them. */
+    @Test
+    void aPeekNeverMakesAChannelBusyForAnotherServer() {
+        queue.put("a", "1");
+        queue.pass(10);
+        received(queue.request("visibilityInSeconds=0"));
+
+        queue.pass(-1);
+
+        assertThat(contents(queue.get("a"))).containsExactly("1");
     }
 
     @ParameterizedTest

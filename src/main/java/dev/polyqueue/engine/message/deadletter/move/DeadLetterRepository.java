@@ -37,7 +37,8 @@ class DeadLetterRepository {
      * For each source, finds a message that is due, or else the next one that becomes due within {@code :lookAhead}. It
      * stops at the first one in each of these two spans, and locks nothing.
      *
-     * <p>For a FIFO queue, it checks the received messages of each group in which a visibility timeout ends. The
+     * <p>For a FIFO queue, it checks the received messages of each group in which a visibility timeout ends, if the
+     * first has had its last receive. Every receive begins with the first message, so no other has had more. The
      * condition on {@code last_sequence} selects an index without the groups whose first message was never received.
      */
     private static final String NEXT_DUE = MessageSql.expand("""
@@ -62,6 +63,9 @@ class DeadLetterRepository {
                WHERE source.kind = 'FIFO' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
                  AND least(ready_at, first_timeout_at) > span.after AND least(ready_at, first_timeout_at) <= span.until
                  AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence AND message.visible_at <= span.until
+                 AND (SELECT receive_count FROM fifo_delivery
+                      WHERE ${inShard(queue_id)} AND consumer_group_id = seen.consumer_group_id
+                        AND message_group = seen.message_group AND sequence = seen.first_sequence) >= source.receives
                ORDER BY least(ready_at, first_timeout_at) LIMIT 1)) AS due
             GROUP BY source.position
             """, INDEXED);
@@ -88,6 +92,9 @@ class DeadLetterRepository {
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND least(ready_at, first_timeout_at) <= :now
               AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
+              AND (SELECT receive_count FROM fifo_delivery
+                   WHERE queue_id = :queueId AND consumer_group_id = seen.consumer_group_id
+                     AND message_group = seen.message_group AND sequence = seen.first_sequence) >= :receives
               AND (SELECT true FROM fifo_delivery
                    WHERE queue_id = :queueId AND consumer_group_id = seen.consumer_group_id
                      AND message_group = seen.message_group
