@@ -1594,7 +1594,7 @@ paths:
       tags:
       - Messages
       summary: Lists a FIFO queue's message groups
-      description: "A message group is blocked while its first message is hidden, that is, in flight or delayed."
+      description: "A message group is blocked while its first message is hidden, that is, in flight or delayed. In OCI Queue, the message groups are channels, and any message in flight blocks its channel."
       operationId: listMessageGroups
       parameters:
       - name: queue
@@ -1627,6 +1627,14 @@ paths:
       - name: region
         in: query
         description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "An OCI queue's dead-letter group, to list the channels of its dead letters"
         required: false
         schema:
           type:
@@ -3537,7 +3545,7 @@ components:
       - total
     MessageGroupView:
       type: object
-      description: A message group in a FIFO queue.
+      description: "A message group in a FIFO queue. In OCI Queue, it is a channel."
       properties:
         name:
           type: string
@@ -3548,9 +3556,13 @@ components:
         first:
           $ref: "#/components/schemas/MessageView"
           description: "The message that comes next. If it is hidden, the group is blocked until the message becomes visible or is deleted"
+        blockedUntil:
+          type: string
+          format: date-time
+          description: "When the group becomes available again; absent if it is not blocked. An OCI channel is busy while any of its messages is in flight, even if the first one is visible"
         holder:
           type: string
-          description: The client that is holding the first message; absent if unknown
+          description: The client that is blocking the group; absent if unknown
       required:
       - first
       - messages
@@ -3634,7 +3646,7 @@ components:
           type: string
         deduplicationId:
           type: string
-          description: Absent in a list
+          description: "Absent in a list. OCI Queue does not keep it, so an export has the message ID instead"
         channel:
           type: string
         priority:
@@ -3808,7 +3820,7 @@ components:
         blockedMessageGroups:
           type: integer
           format: int64
-          description: How many message groups are blocked by a hidden first message; only in FIFO queues
+          description: "How many message groups are blocked, or OCI channels busy; only in FIFO queues"
         oldest:
           type: string
           format: date-time
@@ -4018,7 +4030,7 @@ components:
         blockedMessageGroups:
           type: integer
           format: int64
-          description: How many message groups are blocked by a hidden first message; only in FIFO queues
+          description: "How many message groups are blocked, or OCI channels busy; only in FIFO queues"
         oldest:
           type: string
           format: date-time
@@ -4914,7 +4926,7 @@ components:
     MessageGroup:
       name: messageGroup
       in: query
-      description: "The message group, in FIFO queues"
+      description: "The message group, or the channel in an OCI FIFO queue"
       schema:
         type: string
     DeadLetterSource:

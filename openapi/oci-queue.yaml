@@ -11,6 +11,8 @@ info:
     * **Dead letters** can be received, updated and deleted by appending `-dlq` to the queue's OCID.
     * **Consumer groups** require the `CONSUMER_GROUPS` capability. `consumerGroupId` defaults to the primary group,
       which has the same OCID as its queue.
+    * **FIFO queues** have no consumer groups, so skip those examples if you create one. All the others work. A FIFO
+      queue drops a repeated message, so change its `messageDeduplicationId` to put it again.
   license:
     name: Apache 2.0
     identifier: Apache-2.0
@@ -31,7 +33,7 @@ tags:
 - name: Work requests
   description: Track the progress and results of changes
 - name: Consumer groups
-  description: Choose which consumers receive which messages
+  description: Choose which consumers receive which messages. Not for FIFO queues
 - name: Messages
   description: "Put, get, update and delete messages"
 - name: Cleaning up
@@ -141,6 +143,7 @@ paths:
                 - id: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
                   displayName: billing
                   compartmentId: ocid1.compartment.oc1..any
+                  queueType: STANDARD
                   timeCreated: 2026-01-02T03:04:05.678Z
                   timeUpdated: 2026-01-02T03:04:05.678Z
                   lifecycleState: ACTIVE
@@ -195,6 +198,16 @@ paths:
                   - type: CONSUMER_GROUPS
                   freeformTags:
                     team: finance
+              fifo:
+                summary: "A FIFO queue, which has no consumer groups"
+                value:
+                  displayName: orders
+                  compartmentId: ocid1.compartment.oc1..any
+                  queueType: FIFO
+                  fifoConfig:
+                    isContentBasedDedupEnabled: "FALSE"
+                    deduplicationWindowSeconds: 300
+                  deadLetterQueueDeliveryCount: 3
               plain:
                 summary: With required fields only
                 value:
@@ -262,6 +275,7 @@ paths:
                 id: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
                 displayName: billing
                 compartmentId: ocid1.compartment.oc1..any
+                queueType: STANDARD
                 timeCreated: 2026-01-02T03:04:05.678Z
                 timeUpdated: 2026-01-02T03:04:05.678Z
                 lifecycleState: ACTIVE
@@ -1123,6 +1137,8 @@ paths:
           $ref: "#/components/responses/ServerError"
         "503":
           $ref: "#/components/responses/Unavailable"
+        "409":
+          $ref: "#/components/responses/ChannelBusy"
     post:
       tags:
       - Messages
@@ -1145,16 +1161,18 @@ paths:
               $ref: "#/components/schemas/PutMessagesDetails"
             examples:
               two:
-                summary: "Two in the same channel, one of them with attributes"
+                summary: Two in the same channel. Only a FIFO queue uses the deduplication IDs
                 value:
                   messages:
                   - content: lunch
+                    messageDeduplicationId: expense-1
                     metadata:
                       channelId: cards
                       customProperties:
                         team: exec-expenses
                         amount: "42"
                   - content: server
+                    messageDeduplicationId: expense-2
                     metadata:
                       channelId: cards
               refused-empty:
@@ -1610,12 +1628,16 @@ paths:
               $ref: "#/components/schemas/PurgeQueueDetails"
             examples:
               all:
-                summary: All messages and dead letters in all consumer groups
+                summary: "All messages and dead letters in the primary consumer group, or in a FIFO queue"
+                value:
+                  purgeType: BOTH
+              consumerGroups:
+                summary: All messages and dead letters in all consumer groups. Not for a FIFO queue
                 value:
                   purgeType: BOTH
                   consumerGroupId: all
               channel:
-                summary: One channel in the primary consumer group
+                summary: "One channel in the primary consumer group, or in a FIFO queue"
                 value:
                   purgeType: NORMAL
                   channelIds:
@@ -1895,6 +1917,14 @@ components:
           maxLength: 255
           minLength: 1
           pattern: "^[^\\x00-\\x1f\\x7f-\\x9f]*$"
+        queueType:
+          type: string
+          description: "Cannot be changed later. Default: STANDARD"
+          enum:
+          - STANDARD
+          - FIFO
+        fifoConfig:
+          $ref: "#/components/schemas/FifoQueueConfig"
         retentionInSeconds:
           type: integer
           format: int32
@@ -2005,6 +2035,26 @@ components:
       required:
       - code
       - message
+    FifoQueueConfig:
+      type: object
+      description: "The settings of a FIFO queue, which cannot be changed later (contract section 3.8). A standard queue ignores them at its creation, whatever their values."
+      properties:
+        isContentBasedDedupEnabled:
+          type: string
+          description: "Whether the content stands in for a missing deduplication ID. Default: FALSE"
+          enum:
+          - "TRUE"
+          - "FALSE"
+        deduplicationWindowSeconds:
+          type: integer
+          description: "How long a duplicate is recognized. Default: 300"
+          maximum: 604800
+          minimum: 1
+        maxInflightPerChannel:
+          type: integer
+          description: How many batches of a channel can be in flight. Only 1 is allowed
+          maximum: 1
+          minimum: 1
     GetMessage:
       type: object
       description: A message as a consumer receives it.
@@ -2012,6 +2062,10 @@ components:
         id:
           type: integer
           format: int64
+        sequenceNumber:
+          type: integer
+          format: int64
+          description: "On a FIFO queue, the message's place in its channel"
         content:
           type: string
         receipt:
@@ -2091,11 +2145,18 @@ components:
       - purgeType
     PutMessage:
       type: object
-      description: A message that has been stored.
+      description: "A message that has been stored. For a duplicate, the values are those of the original."
       properties:
         id:
           type: integer
           format: int64
+        sequenceNumber:
+          type: integer
+          format: int64
+          description: "On a FIFO queue, the message's place in its channel"
+        isDeduplicated:
+          type: boolean
+          description: "On a FIFO queue, whether the message was a duplicate, and so was not stored again"
         expireAfter:
           type: string
           format: date-time
@@ -2131,6 +2192,9 @@ components:
         content:
           type: string
           description: "At most 262144 bytes in UTF-8, including attributes"
+        messageDeduplicationId:
+          type: string
+          description: "A FIFO queue needs it, unless it deduplicates by content. A standard queue ignores it"
         metadata:
           $ref: "#/components/schemas/MessageMetadata"
       required:
@@ -2145,6 +2209,13 @@ components:
           type: string
         compartmentId:
           type: string
+        queueType:
+          type: string
+          enum:
+          - STANDARD
+          - FIFO
+        fifoConfig:
+          $ref: "#/components/schemas/FifoQueueConfig"
         timeCreated:
           type: string
           format: date-time
@@ -2213,6 +2284,7 @@ components:
       - id
       - lifecycleState
       - messagesEndpoint
+      - queueType
       - retentionInSeconds
       - systemTags
       - timeCreated
@@ -2254,6 +2326,13 @@ components:
           type: string
         compartmentId:
           type: string
+        queueType:
+          type: string
+          enum:
+          - STANDARD
+          - FIFO
+        fifoConfig:
+          $ref: "#/components/schemas/FifoQueueConfig"
         timeCreated:
           type: string
           format: date-time
@@ -2306,6 +2385,7 @@ components:
       - id
       - lifecycleState
       - messagesEndpoint
+      - queueType
       - systemTags
       - timeCreated
       - timeUpdated
@@ -2434,6 +2514,14 @@ components:
           type: string
           maxLength: 255
           minLength: 1
+        queueType:
+          type: string
+          description: May only repeat the queue's type
+          enum:
+          - STANDARD
+          - FIFO
+        fifoConfig:
+          $ref: "#/components/schemas/FifoQueueConfig"
         visibilityInSeconds:
           type: integer
           format: int32
@@ -2713,6 +2801,20 @@ components:
                   - IncorrectState
                   - Conflict
                   - InvalidatedRetryToken
+    ChannelBusy:
+      description: "`channelFilter` names a FIFO queue's channel that has messages in flight. The response comes at once, even in a long poll. Try again when all of them are deleted or visible again"
+      headers:
+        opc-request-id:
+          $ref: "#/components/headers/RequestId"
+      content:
+        application/json:
+          schema:
+            allOf:
+            - $ref: "#/components/schemas/Error"
+            - properties:
+                code:
+                  enum:
+                  - ChannelBusy
     NoEtagMatch:
       description: The resource has changed
       headers:

@@ -335,7 +335,7 @@ components:
     MessageGroup:
       name: messageGroup
       in: query
-      description: The message group, in FIFO queues
+      description: The message group, or the channel in an OCI FIFO queue
       schema: {type: string}
     DeadLetterSource:
       name: source

@@ -12,6 +12,8 @@ info:
     * **Dead letters** can be received, updated and deleted by appending `-dlq` to the queue's OCID.
     * **Consumer groups** require the `CONSUMER_GROUPS` capability. `consumerGroupId` defaults to the primary group,
       which has the same OCID as its queue.
+    * **FIFO queues** have no consumer groups, so skip those examples if you create one. All the others work. A FIFO
+      queue drops a repeated message, so change its `messageDeduplicationId` to put it again.
   license:
     name: Apache 2.0
     identifier: Apache-2.0
@@ -40,7 +42,7 @@ tags:
   - name: Work requests
     description: Track the progress and results of changes
   - name: Consumer groups
-    description: Choose which consumers receive which messages
+    description: Choose which consumers receive which messages. Not for FIFO queues
   - name: Messages
     description: Put, get, update and delete messages
   - name: Cleaning up
@@ -87,6 +89,14 @@ operations:
           deadLetterQueueDeliveryCount: 3
           capabilities: [{type: CONSUMER_GROUPS}]
           freeformTags: {team: finance}
+      fifo:
+        summary: A FIFO queue, which has no consumer groups
+        value:
+          displayName: orders
+          compartmentId: ocid1.compartment.oc1..any
+          queueType: FIFO
+          fifoConfig: {isContentBasedDedupEnabled: 'FALSE', deduplicationWindowSeconds: 300}
+          deadLetterQueueDeliveryCount: 3
       plain:
         summary: With required fields only
         value: {displayName: plain, compartmentId: ocid1.compartment.oc1..any}
@@ -112,6 +122,7 @@ operations:
                 - id: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
                   displayName: billing
                   compartmentId: ocid1.compartment.oc1..any
+                  queueType: STANDARD
                   timeCreated: '2026-01-02T03:04:05.678Z'
                   timeUpdated: '2026-01-02T03:04:05.678Z'
                   lifecycleState: ACTIVE
@@ -130,6 +141,7 @@ operations:
               id: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
               displayName: billing
               compartmentId: ocid1.compartment.oc1..any
+              queueType: STANDARD
               timeCreated: '2026-01-02T03:04:05.678Z'
               timeUpdated: '2026-01-02T03:04:05.678Z'
               lifecycleState: ACTIVE
@@ -310,12 +322,13 @@ operations:
   PutMessages:
     examples:
       two:
-        summary: Two in the same channel, one of them with attributes
+        summary: Two in the same channel. Only a FIFO queue uses the deduplication IDs
         value:
           messages:
             - content: lunch
+              messageDeduplicationId: expense-1
               metadata: {channelId: cards, customProperties: {team: exec-expenses, amount: '42'}}
-            - {content: server, metadata: {channelId: cards}}
+            - {content: server, messageDeduplicationId: expense-2, metadata: {channelId: cards}}
       refused-empty:
         summary: 'Refused: no messages'
         value: {messages: []}
@@ -344,6 +357,7 @@ operations:
                   expireAfter: '2026-01-02T03:04:05.678Z'
                   createdAt: '2026-01-02T03:04:05.678Z'
                   metadata: {channelId: cards, customProperties: {team: exec-expenses, amount: '42'}}
+      '409': {$ref: '#/components/responses/ChannelBusy'}
   UpdateMessage:
     examples:
       longer:
@@ -420,10 +434,13 @@ operations:
     tags: [Cleaning up]
     examples:
       all:
-        summary: All messages and dead letters in all consumer groups
+        summary: All messages and dead letters in the primary consumer group, or in a FIFO queue
+        value: {purgeType: BOTH}
+      consumerGroups:
+        summary: All messages and dead letters in all consumer groups. Not for a FIFO queue
         value: {purgeType: BOTH, consumerGroupId: all}
       channel:
-        summary: One channel in the primary consumer group
+        summary: One channel in the primary consumer group, or in a FIFO queue
         value: {purgeType: NORMAL, channelIds: [cards]}
       refused-type:
         summary: 'Refused: unknown type'
@@ -546,6 +563,17 @@ components:
             allOf:
               - $ref: '#/components/schemas/Error'
               - properties: {code: {enum: [IncorrectState, Conflict, InvalidatedRetryToken]}}
+    ChannelBusy:
+      description: >-
+        `channelFilter` names a FIFO queue's channel that has messages in flight. The response comes at once, even in a
+        long poll. Try again when all of them are deleted or visible again
+      headers: {opc-request-id: {$ref: '#/components/headers/RequestId'}}
+      content:
+        application/json:
+          schema:
+            allOf:
+              - $ref: '#/components/schemas/Error'
+              - properties: {code: {enum: [ChannelBusy]}}
     NoEtagMatch:
       description: The resource has changed
       headers: {opc-request-id: {$ref: '#/components/headers/RequestId'}}

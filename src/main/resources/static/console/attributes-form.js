@@ -22,6 +22,7 @@ const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
  * - `names`: those to show. A field that is hidden later keeps its value, but does not send it
  * - `values`: their present values, as texts; none for something new
  * - `suggested`: values for something new
+ * - `fifo`: whether it is for a FIFO queue, which cannot have consumer groups
  * - `siblings`: where dead-letter queues can be, if it can have one
  * - `suggestions`: texts to choose from, by the names of attributes
  * - `notes`: shows more about the value of an attribute, by their names
@@ -33,6 +34,7 @@ const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
  *   suggested?: object,
  *   suggestions?: object,
  *   notes?: object,
+ *   fifo?: boolean,
  *   siblings?: Pick<Queue, 'api' | 'account' | 'region'>,
  *   action: string,
  *   submit: (changes: object) => Promise<unknown>,
@@ -60,8 +62,13 @@ export class AttributesForm extends Component {
     this.setState(({ values }) => ({ values: { ...values, [name]: value } }));
   }
 
+  capabilities() {
+    return CAPABILITIES.filter((each) => !this.props.fifo || each !== 'CONSUMER_GROUPS');
+  }
+
   submit = () => {
-    const { values } = this.state;
+    const capabilities = this.state.values.capabilities?.filter((each) => this.capabilities().includes(each));
+    const values = { ...this.state.values, capabilities };
     const changed = this.props.names.filter(
       (name) => JSON.stringify(values[name] ?? '') !== JSON.stringify(this.initial[name] ?? ''),
     );
@@ -116,7 +123,7 @@ export class AttributesForm extends Component {
       );
     }
     if (name === 'capabilities') {
-      return CAPABILITIES.map((each) =>
+      return this.capabilities().map((each) =>
         label(
           { class: 'check' },
           input({
@@ -135,7 +142,9 @@ export class AttributesForm extends Component {
     if (type === 'boolean' || choices) {
       return select(
         { value: value ?? String(initial ?? ''), onChange: set },
-        (choices ?? ['true', 'false']).map((choice) => option({ value: choice }, choice)),
+        (choices ?? ['true', 'false'])
+          .filter((choice) => typeof choice !== 'boolean')
+          .map((choice) => option({ value: choice }, choice)),
         value === undefined && initial === undefined && option({ value: '' }, 'Default'),
       );
     }

@@ -122,9 +122,8 @@ export class ComposePanel extends Component {
 
   /** Without content-based deduplication, each message needs an ID of its own. So does one that is sent again. */
   ids(original) {
-    const { messageFields, attributes } = this.props.queue;
-    const isNeeded =
-      messageFields.includes('deduplicationId') && (original || attributes.ContentBasedDeduplication !== 'true');
+    const { queue } = this.props;
+    const isNeeded = queue.messageFields.includes('deduplicationId') && (original || !deduplicatesByBody(queue));
     return { deduplicationId: isNeeded ? newId() : '' };
   }
 
@@ -317,11 +316,11 @@ export class ComposePanel extends Component {
   }
 
   field(name) {
-    const { delay, attributes } = this.props.queue;
+    const { queue } = this.props;
     const [title, type] = FIELDS[name];
     const usual = {
-      delay,
-      deduplicationId: attributes.ContentBasedDeduplication === 'true' ? 'Derived from the body' : undefined,
+      delay: queue.delay,
+      deduplicationId: deduplicatesByBody(queue) ? 'Derived from the body' : undefined,
     };
     const least = name === 'priority' ? 1 : 0;
     return label(
@@ -338,6 +337,11 @@ export class ComposePanel extends Component {
       }),
     );
   }
+}
+
+/** @param {Queue} queue */
+function deduplicatesByBody({ attributes }) {
+  return attributes.ContentBasedDeduplication === 'true' || attributes.isContentBasedDedupEnabled === 'TRUE';
 }
 
 /**

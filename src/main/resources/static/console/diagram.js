@@ -4,7 +4,7 @@ import { mark, SearchField, staleCountsNotice, tags } from './elements.js';
 import { count, rate, Rates } from './format.js';
 import { components, layout, loadLayout } from './layout.js';
 import { address, filter } from './route.js';
-import { sharedStateNames, stateNames } from './states.js';
+import { capitalized, groupWords, sharedStateNames, stateNames } from './states.js';
 
 const { a, defs, div, h1, h2, li, marker, p, path, section, small, span, svg, ul } = tags;
 
@@ -278,6 +278,7 @@ export class DiagramScreen extends Component {
     const names = stateNames(node.api);
     const dropped = node.queue?.dropped;
     const blocked = node.queue?.blockedMessageGroups;
+    const words = groupWords(node.queue?.api);
     const speed = node.queue ? this.rates.of(node.id) : 0;
     return node.kind === 'deadLetterQueue'
       ? counted('dead', 'dead letters', total(node))
@@ -291,7 +292,10 @@ export class DiagramScreen extends Component {
                 `${count(dropped)} dropped`,
               )
             : blocked > 0
-              ? span({ class: 'aside blocked', title: 'Blocked message groups' }, `${count(blocked)} blocked`)
+              ? span(
+                  { class: 'aside blocked', title: capitalized(`${words.blocked} ${words.many}`) },
+                  `${count(blocked)} ${words.blocked}`,
+                )
               : node.queue?.consumerGroupCount > 1
                 ? span(
                     { class: 'aside', title: 'Counts are totals across all consumer groups' },

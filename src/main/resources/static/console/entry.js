@@ -7,6 +7,7 @@ import { count } from './format.js';
 import { focusPanel } from './keys.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
+import { capitalized, groupWords } from './states.js';
 
 const { a, article, dd, div, dl, dt, h2, header, li, ol, p, span } = tags;
 
@@ -93,7 +94,7 @@ export class EntryPanel extends Component {
         ['Endpoint', event.endpoint],
         ['Reason', reasonList(event, event.type === 'sent' ? '' : 'alarm')],
         ['Consumer group', event.consumerGroup ?? event.consumerGroups?.join(', ')],
-        ['Message group', message?.messageGroup],
+        [capitalized(groupWords(api).one), message?.messageGroup],
         ['Moved to', event.deadLetterQueue],
         ['Received by', event.client],
         ['Hidden until', Date.parse(visibleAt) > Date.parse(time) && new Date(visibleAt).toLocaleString()],

@@ -226,6 +226,7 @@ export class MessageList extends Component {
         (server.testTools && queue.deleted > 0)) &&
         h(SearchForm, {
           filters: route.filters,
+          api: queue.api,
           isOrdered: !queue.fifo,
           bodies: [
             ...this.state.messages.map(({ decodedBody }) => decodedBody),
@@ -530,13 +531,15 @@ export class MessageList extends Component {
     const url = queueAddress(queue).text;
     const sqsGroup = queue.fifo ? '&MessageGroupId=a&MessageDeduplicationId=1' : '';
     const mnsGroup = queue.fifo ? '<MessageGroupId>a</MessageGroupId>' : '';
+    const ociChannel = queue.fifo && { messageDeduplicationId: '1', metadata: { channelId: 'a' } };
     const commands = {
       SQS: `curl '${url}?Action=SendMessage&MessageBody=Hello${sqsGroup}'`,
       MNS:
         `curl ${url}/messages -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' ` +
         `-d '<Message><MessageBody>Hello</MessageBody>${mnsGroup}</Message>'`,
       OCI:
-        queue.account === OCI_DEFAULT_ACCOUNT && ociCommand(`/${url}/messages`, { messages: [{ content: 'Hello' }] }),
+        queue.account === OCI_DEFAULT_ACCOUNT &&
+        ociCommand(`/${url}/messages`, { messages: [{ content: 'Hello', ...ociChannel }] }),
     };
     const form = !server.readOnly && a({ href: address({ queue, message: NEW }) }, 'Send one');
     return div(

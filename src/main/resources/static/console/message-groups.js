@@ -5,7 +5,7 @@ import { act } from './bulk.js';
 import { named, SearchField, tags, unseenHead, when } from './elements.js';
 import { count } from './format.js';
 import { address, filter } from './route.js';
-import { stateNames } from './states.js';
+import { capitalized, groupWords, stateNames } from './states.js';
 
 const {
   a,
@@ -36,7 +36,7 @@ const MAX_COUNTED = 1000;
 /** @typedef {Partial<Schemas['MessageGroupPage']>} MessageGroupsState */
 
 /**
- * The message groups of a FIFO queue: which are blocked, by which message, and until when.
+ * The message groups or channels of a FIFO queue: which are blocked, by which message, and until when.
  *
  * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'clock' | 'changed'>, MessageGroupsState>}
  */
@@ -68,7 +68,13 @@ export class MessageGroupsScreen extends Component {
     const limit = Math.min(500, Math.max(PAGE, this.state.groups?.length ?? 0));
     const start = performance.now();
     const page = await api
-      .get('/message-groups', { search: filters.value, blocked: filters.blocked, order: filters.order, limit })
+      .get('/message-groups', {
+        group: filters.group,
+        search: filters.value,
+        blocked: filters.blocked,
+        order: filters.order,
+        limit,
+      })
       .catch(() => undefined);
     this.restsUntil = performance.now() + 50 * (performance.now() - start); // an open page must not burden the server
     if (page && filters === this.props.route.filters) {
@@ -78,8 +84,9 @@ export class MessageGroupsScreen extends Component {
   }
 
   more = async () => {
-    const { value, blocked } = this.props.route.filters;
+    const { group, value, blocked } = this.props.route.filters;
     const page = await this.props.api.get('/message-groups', {
+      group,
       search: value,
       blocked,
       after: this.state.next,
@@ -91,17 +98,18 @@ export class MessageGroupsScreen extends Component {
   render() {
     const { route } = this.props;
     const { groups, total, blocked, next } = this.state;
-    const { value = '', order = '', blocked: onlyBlocked } = route.filters;
+    const { group, value = '', order = '', blocked: onlyBlocked } = route.filters;
+    const { one, many, blocked: adjective } = groupWords(route.queue.api);
     return (
       groups &&
       section(
-        { 'aria-label': 'Message groups', class: 'messages' },
+        { 'aria-label': capitalized(many), class: 'messages' },
         total > 0 &&
           form(
             { class: 'filters', role: 'search', onSubmit: (event) => event.preventDefault() },
             h(SearchField, {
-              placeholder: 'Search message groups',
-              label: 'Search message groups by name',
+              placeholder: `Search ${many}`,
+              label: `Search ${many} by name`,
               value,
               search: (text) => filter({ value: text }),
             }),
@@ -112,7 +120,7 @@ export class MessageGroupsScreen extends Component {
                 checked: onlyBlocked === 'true',
                 onChange: (event) => filter({ blocked: event.target.checked ? 'true' : '' }),
               }),
-              'Blocked only',
+              `${capitalized(adjective)} only`,
             ),
             select(
               { 'aria-label': 'Order', value: order, onChange: (event) => filter({ order: event.target.value }) },
@@ -121,7 +129,7 @@ export class MessageGroupsScreen extends Component {
             ),
             span(
               { class: 'note' },
-              `${count(blocked)} of ${count(total)} message groups ${blocked === 1 ? 'is' : 'are'} blocked`,
+              `${count(blocked)} of ${count(total)} ${many} ${blocked === 1 ? 'is' : 'are'} ${adjective}`,
             ),
           ),
         groups.length > 0 &&
@@ -129,7 +137,7 @@ export class MessageGroupsScreen extends Component {
             { class: 'message-groups' },
             thead(
               tr(
-                th('Message group'),
+                th(capitalized(one)),
                 th({ class: 'number' }, 'Messages'),
                 th({ class: 'state' }, 'Next message'),
                 th({ class: 'wide' }, 'Body'),
@@ -138,18 +146,18 @@ export class MessageGroupsScreen extends Component {
                 unseenHead('Actions', 'choices'),
               ),
             ),
-            tbody(groups.map((group) => this.row(group))),
+            tbody(groups.map((each) => this.row(each))),
           ),
         groups.length === 0 &&
           div(
             { class: 'empty' },
             total === 0
-              ? [h2('No message groups'), p('Message groups appear here when you send messages to this queue.')]
+              ? [h2(`No ${many}`), p(`${capitalized(many)} appear here when this queue has messages.`)]
               : [
-                  p('No matching message groups.'),
+                  p(`No matching ${many}.`),
                   a(
-                    { href: address({ queue: route.queue, filters: { view: 'message-groups' } }) },
-                    'Show all message groups',
+                    { href: address({ queue: route.queue, filters: { group, view: 'message-groups' } }) },
+                    `Show all ${many}`,
                   ),
                 ],
           ),
@@ -159,24 +167,24 @@ export class MessageGroupsScreen extends Component {
   }
 
   /** @param {Schemas['MessageGroupView']} group */
-  row({ name, messages, first, holder }) {
+  row({ name, messages, first, blockedUntil, holder }) {
     const {
-      route: { queue },
+      route: { queue, filters },
       clock,
     } = this.props;
-    const { state, visibleAt, body, decodedBody, receiveCount, sent } = first;
-    const isBlocked = state !== 'visible';
+    const { state, body, decodedBody, receiveCount, sent } = first;
+    const isBehindBatch = blockedUntil && state === 'visible' && receiveCount > 0;
     return tr(
-      { key: name, class: state },
+      { key: name, class: isBehindBatch ? 'inFlight' : state },
       td(
         { class: 'name', dir: 'auto' },
-        a({ class: 'row', href: address({ queue, filters: { messageGroup: name } }) }, name),
+        a({ class: 'row', href: address({ queue, filters: { group: filters.group, messageGroup: name } }) }, name),
       ),
       td({ class: 'number' }, messages >= MAX_COUNTED ? `${count(MAX_COUNTED)}+` : count(messages)),
       td(
         { class: 'state' },
-        named(state, stateNames(queue.api)[state]),
-        isBlocked && when(visibleAt, `${clock.until(visibleAt)} left`),
+        isBehindBatch ? named('inFlight', 'Waits for its batch') : named(state, stateNames(queue.api)[state]),
+        blockedUntil && when(blockedUntil, `${clock.until(blockedUntil)} left`),
         holder && small(` held by ${holder}`),
       ),
       td({ class: 'wide body', dir: 'auto' }, decodedBody ?? preview(body)),
@@ -185,7 +193,7 @@ export class MessageGroupsScreen extends Component {
       td(
         { class: 'choices' },
         !server.readOnly && [
-          isBlocked && button({ type: 'button', onClick: () => this.release(name) }, 'Release'),
+          blockedUntil && button({ type: 'button', onClick: () => this.release(name) }, 'Release'),
           button(
             {
               type: 'button',
@@ -209,23 +217,24 @@ export class MessageGroupsScreen extends Component {
    * them.
    */
   async release(name) {
+    const { queue, filters } = this.props.route;
     const hidden = await Promise.all(
       ['inFlight', 'delayed'].map((state) =>
-        this.props.api.get('/messages', { messageGroup: name, state, limit: 500 }),
+        this.props.api.get('/messages', { group: filters.group, messageGroup: name, state, limit: 500 }),
       ),
     );
     this.act(
       'release',
       hidden.flatMap(({ messages }) => messages),
-      { title: `Release message group ${name}?` },
+      { title: `Release ${groupWords(queue.api).one} ${name}?` },
     );
   }
 
   act(action, messages, question) {
-    const { api, changed } = this.props;
+    const { api, route, changed } = this.props;
     act(
       api,
-      undefined,
+      route.filters.group,
       action,
       messages.map(({ key }) => key),
       (result) => {

@@ -2,12 +2,24 @@ import { Component, h } from './preact.module.js';
 import { get, request, server } from './api.js';
 import { tags } from './elements.js';
 import { AttributesForm } from './attributes-form.js';
-import { attributeNames, queueFormat } from './schema.js';
+import { attributeNames, FIFO_CONFIG, queueFormat } from './schema.js';
 import { address, filter, numberedAccount } from './route.js';
+import { groupWords } from './states.js';
 
 const { a, div, h1, input, label, option, p, select, small, span } = tags;
 
 const NAMES = { SQS: 'Amazon SQS', OCI: 'OCI Queue', MNS: 'Alibaba MNS' };
+
+/** The attributes that the fields "Name" and "FIFO" stand for. */
+const OWN_FIELDS = ['displayName', 'FifoQueue', 'queueType'];
+
+const named = (name, fifo) => (fifo ? { name: `${name.replace(/\.fifo$/, '')}.fifo`, FifoQueue: true } : { name });
+
+function ociQueue(displayName, fifo, attributes) {
+  const part = (isConfig) =>
+    Object.fromEntries(Object.entries(attributes).filter(([name]) => FIFO_CONFIG.includes(name) === isConfig));
+  return { displayName, ...(fifo && { queueType: 'FIFO', fifoConfig: part(true) }), ...part(false) };
+}
 
 /**
  * @typedef {{
@@ -58,12 +70,11 @@ export class NewQueueScreen extends Component {
   create = async (attributes) => {
     const { api = 'SQS' } = this.props.filters;
     const { account, region, name, fifo } = this.state;
-    const named = api === 'OCI' ? { displayName: name } : { name: fifo ? `${name.replace(/\.fifo$/, '')}.fifo` : name };
     const queue = await request(
       'POST',
       '/queues',
       { api, account, region },
-      { ...named, ...(fifo && { FifoQueue: true }), ...attributes },
+      api === 'OCI' ? ociQueue(name, fifo, attributes) : { ...named(name, fifo), ...attributes },
     );
     location.assign(address({ queue }));
   };
@@ -87,7 +98,7 @@ export class NewQueueScreen extends Component {
     }
     const set = (field) => (event) => this.setState({ [field]: event.target.value });
     const names = attributeNames(format).filter(
-      (each) => each !== 'FifoQueue' && each !== 'displayName' && (fifo || !/FIFO only/.test(format[each].description)),
+      (each) => !OWN_FIELDS.includes(each) && (fifo || !/FIFO only/.test(format[each].description)),
     );
     return [
       div(
@@ -102,6 +113,7 @@ export class NewQueueScreen extends Component {
             key: api,
             format,
             names,
+            fifo,
             suggested: api === 'OCI' ? { compartmentId: 'any' } : {},
             siblings: { api, account: account || defaults.account, region: region || defaults.region },
             action: 'Create',
@@ -130,10 +142,10 @@ export class NewQueueScreen extends Component {
                 spellcheck: false,
                 onInput: set('name'),
               }),
-              fifo && !name.endsWith('.fifo') && ' .fifo',
+              fifo && api === 'SQS' && !name.endsWith('.fifo') && ' .fifo',
             ),
           ),
-          api === 'SQS' &&
+          api !== 'MNS' &&
             label(
               { class: 'row' },
               span('FIFO'),
@@ -144,7 +156,7 @@ export class NewQueueScreen extends Component {
                   checked: fifo,
                   onChange: (event) => this.setState({ fifo: event.target.checked }),
                 }),
-                small('Delivers messages in order within each message group, without duplicates'),
+                small(`Delivers messages in order within each ${groupWords(api).one}, without duplicates`),
               ),
             ),
           api !== 'OCI' &&

@@ -30,13 +30,14 @@ const TABS = ['', 'visible', 'inFlight', 'delayed'];
  * @type {[view: string, label: string, isPart: (queue: Queue, group: ConsumerGroup) => boolean][]}
  */
 const VIEWS = [
-  ['message-groups', 'Message groups', (queue) => queue.fifo],
+  ['message-groups', 'Message groups', (queue) => queue.fifo && queue.api !== 'OCI'],
+  ['message-groups', 'Channels', (queue) => queue.fifo && queue.api === 'OCI'],
   [
     'causes',
     'Causes',
     (queue, group) => queue.sources.length > 0 || queue.subscriptionDeadLetters || Boolean(group.deadLettersOf),
   ],
-  ['groups', 'Consumer groups', (queue) => queue.api === 'OCI'],
+  ['groups', 'Consumer groups', (queue) => queue.api === 'OCI' && !queue.fifo],
   ['triggers', 'Triggers', (queue) => queue.mappings.length > 0],
   ['activity', 'Activity', () => true],
   ['settings', 'Settings', () => true],
@@ -169,7 +170,7 @@ export class QueueScreen extends Component {
       case 'causes':
         return h(CausesScreen, { api, route, queue, group: this.group(), clock, changed, changes });
       case 'groups':
-        return h(ConsumerGroups, { queue, api, refresh });
+        return queue.fifo ? undefined : h(ConsumerGroups, { queue, api, refresh });
       case 'triggers':
         return h(Triggers, { queue, clock });
       case 'activity':
@@ -206,7 +207,7 @@ export class QueueScreen extends Component {
     const group = this.group();
     return [
       ['Queue ID', group.deadLettersOf ? `${text}-dlq` : text],
-      ['Consumer group ID', ownerOf(queue, group).id],
+      ...(queue.fifo ? [] : [['Consumer group ID', ownerOf(queue, group).id]]),
     ].map(([name, id]) => span({ class: 'identifier' }, `${name} `, code(id), copyButton(id, `Copy ${name}`)));
   }
 

@@ -4,7 +4,7 @@ import { ociCommand, SERVER } from './command.js';
 import { copyable, curves, linkList, mark, named, SearchField, staleCountsNotice, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates } from './format.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
-import { sharedStateNames } from './states.js';
+import { groupWords, sharedStateNames } from './states.js';
 
 const { a, button, div, h1, h2, input, label, option, p, select, small, span, table, tbody, td, th, thead, tr } = tags;
 
@@ -119,7 +119,7 @@ export class QueuesScreen extends Component {
               value: filters.sort ?? '',
               onChange: (event) => filter({ sort: event.target.value }),
               title:
-                '“Problems first” sorts by dead letters, dropped messages, blocked message groups, age and backlog',
+                '“Problems first” sorts by dead letters, dropped messages, blocked groups or channels, age and backlog',
             },
             orders(sharedStateNames(queues ?? [])).map(([value, text]) => option({ value }, text)),
           ),
@@ -215,6 +215,7 @@ export class QueuesScreen extends Component {
       sources,
       blockedMessageGroups: blocked,
     } = queue;
+    const words = groupWords(api);
     const href = address({ queue });
     const sibling = (key) => address({ queue: { api, account, region, key } });
     const isAlarming = sources.length > 0 && visible + inFlight + delayed > 0;
@@ -238,7 +239,7 @@ export class QueuesScreen extends Component {
         blocked > 0 &&
           a(
             { class: 'blocked', href: address({ queue, filters: { view: 'message-groups', blocked: 'true' } }) },
-            `${count(blocked)} blocked message ${blocked === 1 ? 'group' : 'groups'}`,
+            `${count(blocked)} ${words.blocked} ${blocked === 1 ? words.one : words.many}`,
           ),
         small(
           queue.consumerGroupCount > 1 && span(`totals across ${queue.consumerGroupCount} consumer groups`),

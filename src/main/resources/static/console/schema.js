@@ -16,7 +16,17 @@ export async function format(definition) {
   return (await schema).$defs[definition].properties;
 }
 
-export const queueFormat = (api) => format({ SQS: 'sqsQueue', OCI: 'ociQueue', MNS: 'mnsQueue' }[api]);
+/** The members of OCI's `fifoConfig` that leave a choice. Forms show them as attributes of their own. */
+export const FIFO_CONFIG = ['isContentBasedDedupEnabled', 'deduplicationWindowSeconds'];
+
+export async function queueFormat(api) {
+  const properties = await format({ SQS: 'sqsQueue', OCI: 'ociQueue', MNS: 'mnsQueue' }[api]);
+  return Object.fromEntries(
+    Object.entries(properties).flatMap(([name, definition]) =>
+      name === 'fifoConfig' ? FIFO_CONFIG.map((each) => [each, definition.properties[each]]) : [[name, definition]],
+    ),
+  );
+}
 
 const OF_FILES = ['account', 'region', 'copyTo', 'moveTo', 'RedrivePolicy', 'consumerGroups', 'definedTags'];
 
@@ -31,7 +41,8 @@ export const isFixed = (name, { description }) =>
 
 /** Whether an attribute is rarely needed, so that forms show it apart from the main ones. */
 export const isMinor = ({ type, description }) =>
-  /Stored and returned|FIFO only/.test(description) || String(type).includes('object');
+  (/Stored and returned|FIFO only/.test(description) && !/Cannot be changed/.test(description)) ||
+  String(type).includes('object');
 
 /** The APIs have different names for the same thing, and some are misleading. */
 const LABELS = {
@@ -51,6 +62,8 @@ const LABELS = {
   timeoutInSeconds: 'Receive wait time',
   deadLetterQueueDeliveryCount: 'Maximum receives',
   ContentBasedDeduplication: 'Content-based deduplication',
+  isContentBasedDedupEnabled: 'Content-based deduplication',
+  maxInflightPerChannel: 'Batches in flight per channel',
   isEnabled: 'Enabled',
   displayName: 'Name',
 };

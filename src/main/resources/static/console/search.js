@@ -3,7 +3,7 @@ import { ColumnChooser } from './columns.js';
 import { SearchField, tags } from './elements.js';
 import { CAUSES } from './reasons.js';
 import { filter } from './route.js';
-import { stateNames } from './states.js';
+import { capitalized, groupWords, stateNames } from './states.js';
 
 const { button, form, input, option, select, span } = tags;
 
@@ -23,13 +23,13 @@ const PERIODS = [
 const HOUR = 3600_000;
 
 /** The filters that links from other parts of the page can set, with their labels. */
-const RESTRICTIONS = {
-  messageGroup: 'Message group',
+const restrictions = (api) => ({
+  messageGroup: capitalized(groupWords(api).one),
   source: 'Dead letters from',
   withoutAttribute: 'Without attribute',
   withoutSource: 'From no other queue',
   cause: 'Cause:',
-};
+});
 
 /**
  * Converts the filters in the address to the server's search parameters.
@@ -110,7 +110,7 @@ export function described(
     state && `are ${stateNames(api)[state]?.toLowerCase()}`,
     value && !by && `contain “${value}”`,
     value && by && name && `have ${name} = ${value}`,
-    messageGroup && `are in message group ${messageGroup}`,
+    messageGroup && `are in ${groupWords(api).one} ${messageGroup}`,
     source && `came from ${source}`,
     withoutAttribute && `have no ${withoutAttribute} attribute`,
     withoutSource && 'came from no other queue',
@@ -134,6 +134,7 @@ export function described(
  *
  * @extends {Component<{
  *   filters: Filters,
+ *   api: string,
  *   isOrdered: boolean,
  *   bodies: (string | undefined)[],
  * }, SearchFormState>}
@@ -155,7 +156,7 @@ export class SearchForm extends Component {
   }
 
   render() {
-    const { filters, isOrdered, bodies } = this.props;
+    const { filters, api, isOrdered, bodies } = this.props;
     const { isBetween } = this.state;
     const { by = '', name = '', value = '', order = '', sent = '' } = filters;
     const changed = (field) => (event) => filter({ [field]: event.target.value });
@@ -203,7 +204,7 @@ export class SearchForm extends Component {
           option({ value: 'oldest' }, 'Oldest first'),
         ),
       h(ColumnChooser, { filters, bodies }),
-      Object.entries(RESTRICTIONS)
+      Object.entries(restrictions(api))
         .filter(([key]) => filters[key])
         .map(([key, title]) =>
           span(

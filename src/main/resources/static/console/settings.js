@@ -60,6 +60,7 @@ export class Settings extends Component {
     return h(AttributesForm, {
       format,
       names,
+      fifo: queue.fifo,
       siblings: queue,
       values: present(queue, names),
       action: 'Save',

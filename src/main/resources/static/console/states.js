@@ -10,6 +10,21 @@ export function stateNames(api) {
   return api === 'MNS' ? MNS_NAMES : NAMES;
 }
 
+const MESSAGE_GROUPS = { one: 'message group', many: 'message groups', blocked: 'blocked' };
+const CHANNELS = { one: 'channel', many: 'channels', blocked: 'busy' };
+
+/**
+ * Returns an API's words for the ordered parts of a FIFO queue.
+ *
+ * @param {string} api
+ */
+export function groupWords(api) {
+  return api === 'OCI' ? CHANNELS : MESSAGE_GROUPS;
+}
+
+/** @param {string} words */
+export const capitalized = (words) => words[0].toUpperCase() + words.slice(1);
+
 /**
  * Like `stateNames`, for a list that may mix APIs.
  *

@@ -117,6 +117,18 @@ class ApiMistakesTest {
             displayName: a,\\ncapabilities: [{type: GROUPS}]     | 3:15: Unknown capability: GROUPS
             displayName: a,\\ncapabilities: [{type: LARGE_MESSAGES, typ: x}] | 3:39: unknown key "typ"; did you mean "type"?
             displayName: a,\\nconsumerGroups: [{displayName: g}] | 3:17: consumer groups must be enabled on the queue; add capabilities: [{type: CONSUMER_GROUPS}]
+            displayName: a,\\nqueueType: fifo | 3:12: queueType must be STANDARD or FIFO
+            displayName: a,\\nqueueType: fifo, fifoConfig: {} | 3:12: queueType must be STANDARD or FIFO
+            displayName: a,\\nfifoConfig: {} | 3:13: only a FIFO queue has a fifoConfig; add queueType: FIFO
+            displayName: a,\\nfifoConfig: {}, queueType: STANDARD | 3:13: only a FIFO queue has a fifoConfig
+            displayName: a,\\nqueueType: FIFO,\\nfifoConfig: 1 | 4:13: fifoConfig must be a JSON object
+            displayName: a,\\nqueueType: FIFO,\\nfifoConfig: {window: 1} | 4:14: unknown key "window"; did you mean "deduplicationWindowSeconds"?
+            displayName: a,\\nqueueType: FIFO, fifoConfig: {\\nisContentBasedDedupEnabled: yes} | 4:29: isContentBasedDedupEnabled must be
+            displayName: a,\\nqueueType: FIFO, fifoConfig: {\\ndeduplicationWindowSeconds: 4294967297} | 4:29: deduplicationWindowSeconds must be an integer from 1 to 604800
+            displayName: a,\\nqueueType: FIFO, fifoConfig: {\\ndeduplicationWindowSeconds: null} | 4:29: deduplicationWindowSeconds must be an integer
+            displayName: a,\\nqueueType: FIFO, fifoConfig: {\\nmaxInflightPerChannel: 2} | 4:24: maxInflightPerChannel can only be 1
+            displayName: a,\\nqueueType: FIFO,\\ncapabilities: [{type: CONSUMER_GROUPS}] | 4:15: A FIFO queue has no consumer groups; remove the capability
+            displayName: a,\\nqueueType: FIFO,\\nconsumerGroups: [{displayName: g}] | 4:17: a FIFO queue has no consumer groups; remove them
             """)
     void mistakesInOciQueuesAreReportedWithTheirPosition(String queue, String mistake) {
         String end = mistake.contains("compartmentId") ? "}]}" : "}], compartmentId: c}";

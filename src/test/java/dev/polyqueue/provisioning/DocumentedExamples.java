@@ -17,6 +17,11 @@ final class DocumentedExamples {
         return block("example", "yaml");
     }
 
+    /** A file with an OCI FIFO queue. */
+    static String ociFifo() {
+        return block("oci-fifo", "yaml");
+    }
+
     /** The configuration of ElasticMQ. */
     static String elasticMq() {
         return block("elasticmq", "hocon");

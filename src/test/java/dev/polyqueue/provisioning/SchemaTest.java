@@ -61,6 +61,7 @@ class SchemaTest {
                     "/$defs/sqsQueue/properties/deadLetterQueue/properties",
                     "sqs: {queues: [{name: a, deadLetterQueue: {...}}]}"),
             Map.entry("/$defs/ociQueue/properties", "oci: {queues: [{...}]}"),
+            Map.entry("/$defs/ociQueue/properties/fifoConfig/properties", "oci: {queues: [{fifoConfig: {...}}]}"),
             Map.entry("/$defs/ociCapability/properties", "oci: {queues: [{capabilities: [{...}]}]}"),
             Map.entry("/$defs/ociConsumerGroup/properties", "oci: {queues: [{consumerGroups: [{...}]}]}"),
             Map.entry("/$defs/mnsQueue/properties", "mns: {queues: [{...}]}"),
@@ -96,6 +97,7 @@ class SchemaTest {
     @Test
     void theDocumentedQueueFileMatchesTheSchema() {
         assertThat(problems(DocumentedExamples.yaml())).isEmpty();
+        assertThat(problems(DocumentedExamples.ociFifo())).isEmpty();
     }
 
     @Test
@@ -168,6 +170,9 @@ class SchemaTest {
                 "oci: {compartmentId: c, queues: [{displayName: a, freeformTags: {a: 1}}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, capabilities: [{type: NONE}]}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, capabilities: [{}]}]}",
+                "oci: {compartmentId: c, queues: [{displayName: a, queueType: fifo}]}",
+                "oci: {compartmentId: c, queues: [{displayName: a, fifoConfig: {}}]}",
+                "oci: {compartmentId: c, queues: [{displayName: a, queueType: FIFO, fifoConfig: 1}]}",
                 "mns: {queues: [{name: a_b}]}",
                 "mns: {queues: [{name: a, QueueType: ordered}]}",
                 "mns: {queues: [{name: a, DlqPolicy: b}]}",
@@ -190,6 +195,8 @@ class SchemaTest {
         "snsTopic, 'sns: {topics: [{name: a, %s: %d}]}'",
         "lambdaFunction, 'lambda: {functions: [{name: a, endpoint: \"http://h\", %s: %d}]}'",
         "ociQueue, 'oci: {queues: [{displayName: a, compartmentId: c, %s: %d}]}'",
+        "ociQueue/properties/fifoConfig,"
+                + " 'oci: {queues: [{displayName: a, compartmentId: c, queueType: FIFO, fifoConfig: {%s: %d}}]}'",
         "mnsQueue, 'mns: {queues: [{name: a, %s: %d}]}'",
         "mnsTopic, 'mns: {topics: [{name: a, %s: %d}]}'",
     })

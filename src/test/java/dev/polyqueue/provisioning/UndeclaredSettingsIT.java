@@ -102,6 +102,29 @@ class UndeclaredSettingsIT {
 
     @Test
     @UsesExclusiveServer
+    void anOciQueueKeepsItsTypeAndFifoSettingsWithAWarning(CapturedOutput output) {
+        String fifo = DocumentedExamples.ociFifo();
+        String plain = "oci: {queues: [{displayName: %s, compartmentId: shop%s}]}";
+        assertThat(apply(fifo, output)).contains("1 created");
+        assertThat(apply(fifo.replace("true", "'TRUE'"), output) + apply(plain.formatted("orders", ""), output))
+                .doesNotContain(DIFFERS, "Changed");
+
+        assertThat(apply(fifo.replace("true", "FALSE").replace("600", "60") + "      timeoutInSeconds: 1", output))
+                .contains("isContentBasedDedupEnabled is TRUE and cannot be changed to FALSE; delete the queue")
+                .contains("deduplicationWindowSeconds is 600 and cannot be changed to 60;", "q.yaml:6:19")
+                .contains("Changed OCI queue orders: timeoutInSeconds");
+        assertThat(apply(plain.formatted("orders", ", queueType: STANDARD"), output))
+                .contains("queueType is FIFO and cannot be changed to STANDARD;");
+        assertThat(apply(fifo, output)).doesNotContain(DIFFERS);
+
+        apply(plain.formatted("mails", ""), output);
+        assertThat(apply(fifo.replace("orders", "mails"), output))
+                .containsOnlyOnce(DIFFERS)
+                .contains("queueType is STANDARD and cannot be changed to FIFO;");
+    }
+
+    @Test
+    @UsesExclusiveServer
     void removedSettingsAreKeptAndListedInOneWarningUntilTheyAreCleared(CapturedOutput output) {
         String with = FILE.replaceAll(SETTING, "$1");
         String without = FILE.replaceAll(SETTING, "");

@@ -18,6 +18,7 @@ import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
@@ -180,6 +181,17 @@ class QueueFileExportIT {
         }
 
         assertRoundTrip(client.account, "oci");
+    }
+
+    @Test
+    void ociFifoQueuesKeepTheirTypeAndSettings() throws IOException {
+        FifoQueue.create(
+                server,
+                client.account,
+                "'fifoConfig':{'isContentBasedDedupEnabled':'TRUE','deduplicationWindowSeconds':600}");
+        FifoQueue.create(server, client.account, "'fifoConfig':{'maxInflightPerChannel':1}");
+
+        assertRoundTrip(client.account, "oci-fifo");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -94,6 +96,43 @@ class ExamplesIT {
         assertThat(Document.of(name).placeholders().propertyNames())
                 .as("placeholders without a value")
                 .noneMatch(placeholder -> story.fill(placeholder).equals(placeholder));
+    }
+
+    /** What a user meets who picks the FIFO example of CreateQueue, and skips consumer groups as the page says. */
+    @Test
+    @UsesExclusiveServer
+    void ociExamplesWorkOnAFifoQueue() {
+        Caller caller = new Caller(server.url());
+        Story story = Story.of(ApiDocument.OCI_QUEUE, caller);
+        for (Operation operation : Document.of(ApiDocument.OCI_QUEUE).operations()) {
+            for (Operation.Example example : operation.examples()) {
+                boolean isPicked = operation.id().equals("CreateQueue")
+                        ? example.name().equals("fifo")
+                        : !operation.id().contains("ConsumerGroup")
+                                && !example.name().equals("consumerGroups");
+                if (isPicked) {
+                    Answer answer = caller.send(operation, example, story::fill);
+
+                    answer.check(operation);
+                    assertThat(answer.status())
+                            .as("%s %s: %s", operation.id(), example, answer)
+                            .matches(example::expects, "is the status expected");
+                    if (!example.refused()) {
+                        story.learnFrom(operation, example, answer);
+                    }
+                    if (operation.id().equals("GetMessages")) {
+                        String path = operation
+                                .plainPath()
+                                .replace(
+                                        "{queueId}",
+                                        story.fill(operation.parameters().get(0).value()));
+                        Answer busy = new Answer(Http.send(Http.request(server.url() + path + "?channelFilter=cards")));
+                        assertThat(busy.status()).as("%s", busy).isEqualTo(409);
+                        busy.check(operation);
+                    }
+                }
+            }
+        }
     }
 
     /** Sends the example with its placeholders, as a user who has not replaced them would. */

@@ -97,6 +97,7 @@ class ConsoleConsumerGroupService {
 
     private TriedMessage tried(Queue queue, FoundMessage found, AttributeFilter filter) {
         MessageView view = MessageView.inList(
+                queue,
                 apis.messageId(queue, found.message().id()),
                 found,
                 found.position().visibleAt());

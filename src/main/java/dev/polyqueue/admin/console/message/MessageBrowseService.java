@@ -87,7 +87,7 @@ class MessageBrowseService {
                             && events.stream().anyMatch(event -> event.type().equals(EventType.PUSH_ABANDONED.label()));
             DeadLetterCause cause =
                     mayBeDead ? causes.in(queue, chosen).apply(message).orElse(null) : null;
-            return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events, cause);
+            return MessageView.complete(queue, id, found.get(), clocks.now(queue.account()), body, events, cause);
         }
         if (events == null || events.isEmpty()) {
             throw InvalidRequestException.notFound(
@@ -125,7 +125,7 @@ class MessageBrowseService {
                 unused--;
                 if (filter.exact().test(found.message())) {
                     messages.add(MessageView.inList(
-                            apis.messageId(queue, found.message().id()), found, now, filter));
+                            queue, apis.messageId(queue, found.message().id()), found, now, filter));
                 } else {
                     rejected++;
                 }

@@ -9,7 +9,6 @@ import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;
 import dev.polyqueue.engine.message.search.MessageGroups;
 import dev.polyqueue.engine.message.search.MessageSearchService;
-import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -58,13 +57,20 @@ class MessageGroupService {
     }
 
     MessageGroupPage list(
-            QueueReference reference, String text, boolean blocked, MessageGroupSort order, long after, int limit) {
+            QueueReference reference,
+            @Nullable String group,
+            String text,
+            boolean blocked,
+            MessageGroupSort order,
+            long after,
+            int limit) {
         Queue queue = catalog.find(reference);
         if (!queue.isFifo()) {
             throw new InvalidRequestException(
                     apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
         }
-        MessageGroups found = search.groups(queue, queue.primary(), text.strip(), blocked, order.order(), after, limit);
+        MessageGroups found = search.groups(
+                queue, QueueCatalog.consumerGroup(queue, group), text.strip(), blocked, order.order(), after, limit);
         return page(queue, found, limit);
     }
 
@@ -74,8 +80,9 @@ class MessageGroupService {
         Map<Receive, String> known = holders(
                 queue,
                 groups.stream()
+                        .filter(group -> group.readyAt() > now)
                         .map(MessageGroup::first)
-                        .filter(first -> first.state(now) == MessageState.IN_FLIGHT)
+                        .filter(first -> first.receiveCount() > 0)
                         .map(MessageGroupService::receive)
                         .collect(Collectors.toSet()));
         List<MessageGroupView> views = groups.stream()
@@ -83,7 +90,11 @@ class MessageGroupService {
                         group.name(),
                         group.messages(),
                         MessageView.inList(
-                                apis.messageId(queue, group.first().message().id()), group.first(), now),
+                                queue,
+                                apis.messageId(queue, group.first().message().id()),
+                                group.first(),
+                                now),
+                        group.readyAt() > now ? Instant.ofEpochMilli(group.readyAt()) : null,
                         known.get(receive(group.first()))))
                 .toList();
         long lastCursor = groups.size() < limit ? 0 : groups.get(limit - 1).cursor();

@@ -5,6 +5,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -25,8 +26,9 @@ class MessageGroupsController {
 
     /**
      * Lists a FIFO queue's message groups. A message group is blocked while its first message is hidden, that is, in
-     * flight or delayed.
+     * flight or delayed. In OCI Queue, the message groups are channels, and any message in flight blocks its channel.
      *
+     * @param group an OCI queue's dead-letter group, to list the channels of its dead letters
      * @param text text to find in the name (case-insensitive)
      * @param blocked whether to list only blocked groups
      * @param order {@code oldest}, or {@code received} to start with the groups whose first message has the highest
@@ -37,11 +39,12 @@ class MessageGroupsController {
     @GetMapping
     Callable<MessageGroupPage> listMessageGroups(
             QueueReference reference,
+            @RequestParam(required = false) @Nullable String group,
             @RequestParam(name = "search", defaultValue = "") String text,
             @RequestParam(defaultValue = "false") boolean blocked,
             @RequestParam(defaultValue = "oldest") MessageGroupSort order,
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = 500) int limit) {
-        return () -> groups.list(reference, text, blocked, order, after, limit);
+        return () -> groups.list(reference, group, text, blocked, order, after, limit);
     }
 }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.queue.Queue;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param binary whether {@code body} is Base64 because the body is not text
  * @param size the size of the whole body in bytes
  * @param visibleAt when the message becomes or became visible
- * @param deduplicationId absent in a list
+ * @param deduplicationId absent in a list. OCI Queue does not keep it, so an export has the message ID instead
  * @param deadLetterSource the queue that it was dead-lettered from
  * @param attributes the attributes that the sender set; absent in a list
  * @param systemAttributes the attributes that the API set; absent in a list
@@ -104,8 +105,9 @@ public record MessageView(
     }
 
     /** @param now the time on the account's clock */
-    public static MessageView inList(String id, FoundMessage found, long now) {
+    public static MessageView inList(Queue queue, String id, FoundMessage found, long now) {
         return of(
+                queue,
                 id,
                 found,
                 now,
@@ -116,16 +118,18 @@ public record MessageView(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
     /** Includes the excerpt and the JSON fields that the filter asks for. */
-    static MessageView inList(String id, FoundMessage found, long now, ConsoleMessageFilter filter) {
+    static MessageView inList(Queue queue, String id, FoundMessage found, long now, ConsoleMessageFilter filter) {
         byte[] body = found.message().body();
         Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();
         String excerpt = searched == null ? null : searched.excerpt(body);
         return of(
+                queue,
                 id,
                 found,
                 now,
@@ -136,11 +140,13 @@ public record MessageView(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
     /** @param now the time on the account's clock */
     static MessageView complete(
+            Queue queue,
             String id,
             FoundMessage found,
             long now,
@@ -149,6 +155,7 @@ public record MessageView(
             @Nullable DeadLetterCause cause) {
         Message message = found.message();
         return of(
+                queue,
                 id,
                 found,
                 now,
@@ -156,16 +163,21 @@ public record MessageView(
                 withBody ? MessageBodies.decoded(message.body()) : null,
                 null,
                 null,
+                deduplicationId(message),
                 attributes(message),
                 systemAttributes(message),
                 withoutMessage(history),
                 cause);
     }
 
-    /** The complete message without its decoded body and history, for an export file. */
-    public static MessageView exported(String id, FoundMessage found, long now) {
+    /**
+     * The complete message without its decoded body and history, for an export file. OCI Queue does not keep
+     * deduplication IDs, but an import into a FIFO queue needs one, so the message ID stands in for it.
+     */
+    public static MessageView exported(Queue queue, String id, FoundMessage found, long now) {
         Message message = found.message();
         return of(
+                queue,
                 id,
                 found,
                 now,
@@ -173,6 +185,7 @@ public record MessageView(
                 null,
                 null,
                 null,
+                queue.hasFifoChannels() ? id : deduplicationId(message),
                 attributes(message),
                 systemAttributes(message),
                 null,
@@ -188,6 +201,10 @@ public record MessageView(
                     .ifPresent(value -> fields.put(path, truncate(value, PREVIEW_LENGTH)));
         }
         return fields;
+    }
+
+    private static @Nullable String deduplicationId(Message message) {
+        return message.attributes().system().get(DEDUPLICATION);
     }
 
     private static List<AttributeView> attributes(Message message) {
@@ -244,6 +261,7 @@ public record MessageView(
     }
 
     private static MessageView of(
+            Queue queue,
             String id,
             FoundMessage found,
             long now,
@@ -251,6 +269,7 @@ public record MessageView(
             @Nullable String decodedBody,
             @Nullable String excerpt,
             @Nullable Map<String, String> fields,
+            @Nullable String deduplicationId,
             @Nullable List<AttributeView> attributes,
             @Nullable Map<String, String> systemAttributes,
             @Nullable List<EventView> history,
@@ -258,6 +277,7 @@ public record MessageView(
         Message message = found.message();
         String text = text(message.body(), message.body().length < found.size());
         String body = text == null ? Base64.getEncoder().encodeToString(message.body()) : text;
+        String channel = message.channel() == null ? null : message.channel().name();
         return new MessageView(
                 id,
                 MessageKeys.format(found.position()),
@@ -272,9 +292,9 @@ public record MessageView(
                 Instant.ofEpochMilli(found.position().visibleAt()),
                 found.receiveCount(),
                 found.firstReceivedAt() == 0 ? null : Instant.ofEpochMilli(found.firstReceivedAt()),
-                messageGroup(message),
-                attributes == null ? null : message.attributes().system().get(DEDUPLICATION),
-                message.channel() == null ? null : message.channel().name(),
+                queue.hasFifoChannels() ? null : messageGroup(message),
+                deduplicationId,
+                queue.hasFifoChannels() ? message.messageGroup() : channel,
                 priority(message),
                 message.deadLetterSource(),
                 attributes,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param key identifies the queue in its account. It differs from the name only in OCI Queue
  * @param visible how many messages can be received; like the other counts, absent until the queue has been counted
  * @param deadLetters how many messages are in the queue's own dead-letter groups
- * @param blockedMessageGroups how many message groups are blocked by a hidden first message; only in FIFO queues
+ * @param blockedMessageGroups how many message groups are blocked, or OCI channels busy; only in FIFO queues
  * @param oldest when the oldest message was sent; absent if there is none. Converted from the account's clock to real
  *     time, so you can use it to calculate the message's age
  * @param secondsSinceCount how long ago the server last counted all queues; absent until it has. A queue's details have

@@ -78,7 +78,7 @@ class MessageExportService {
     private Optional<MessageView> view(Queue queue, ConsoleMessageFilter filter, FoundMessage found) {
         return filter.exact().test(found.message())
                 ? Optional.of(MessageView.exported(
-                        apis.messageId(queue, found.message().id()), found, clocks.now(queue.account())))
+                        queue, apis.messageId(queue, found.message().id()), found, clocks.now(queue.account())))
                 : Optional.empty();
     }
 }

@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.commons.lang3.time.DurationFormatUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -112,8 +113,9 @@ class MessageSender {
                     id,
                     null,
                     false,
-                    "This message is a duplicate: one with the same deduplication ID was sent less than"
-                            + " five minutes ago. Use a different ID",
+                    "This message is a duplicate: one with the same deduplication ID was sent"
+                            + (queue.hasFifoChannels() ? " to this channel" : "") + " less than " + window(queue)
+                            + " ago. Use a different ID",
                     null);
         }
         List<GroupOutcome> outcomes = request.recipient() == null ? outcomes(queue, message) : List.of();
@@ -127,6 +129,11 @@ class MessageSender {
                 true,
                 null,
                 outcomes.size() > 1 ? outcomes : null);
+    }
+
+    private static String window(Queue queue) {
+        return DurationFormatUtils.formatDurationWords(
+                queue.settings().deduplicationWindow().toMillis(), true, true);
     }
 
     private List<GroupOutcome> outcomes(Queue queue, NewMessage message) {

@@ -14,6 +14,7 @@ import dev.polyqueue.api.oci.message.MessageIds;
 import dev.polyqueue.api.oci.message.MessageMetadata;
 import dev.polyqueue.api.oci.message.PutMessagesDetailsEntry;
 import dev.polyqueue.api.oci.queue.Capabilities;
+import dev.polyqueue.api.oci.queue.QueueType;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
@@ -28,6 +29,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.validation.Validator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,6 +98,10 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", view.id());
         attributes.put(ResourceAttributes.COMPARTMENT, view.compartmentId());
+        attributes.put(QueueType.NAME, view.queueType().name());
+        if (view.fifoConfig() != null) {
+            view.fifoConfig().byName().forEach((name, value) -> attributes.put(name, value.toString()));
+        }
         attributes.put("retentionInSeconds", String.valueOf(view.retentionInSeconds()));
         attributes.put(ResourceAttributes.DISPLAY_NAME, view.displayName());
         attributes.put("visibilityInSeconds", String.valueOf(view.visibilityInSeconds()));
@@ -166,7 +172,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
 
     @Override
     public Set<Field> messageFields(Queue queue) {
-        return Set.of(Field.CHANNEL);
+        return queue.isFifo() ? EnumSet.of(Field.CHANNEL, Field.DEDUPLICATION_ID) : Set.of(Field.CHANNEL);
     }
 
     @Override
@@ -182,6 +188,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
                         properties.put(Objects.toString(property.name(), ""), Objects.toString(property.value(), "")));
         Map<String, @Nullable Object> entry = new HashMap<>();
         entry.put("content", message.body());
+        entry.put("messageDeduplicationId", message.deduplicationId());
         if (message.channel() != null || !properties.isEmpty()) {
             entry.put("metadata", new MessageMetadata(message.channel(), properties));
         }

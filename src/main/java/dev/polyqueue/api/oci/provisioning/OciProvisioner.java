@@ -4,6 +4,9 @@ import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.queue.Capabilities;
+import dev.polyqueue.api.oci.queue.CreateQueueDetails;
+import dev.polyqueue.api.oci.queue.FifoQueueConfig;
+import dev.polyqueue.api.oci.queue.QueueType;
 import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
@@ -184,20 +187,33 @@ class OciProvisioner {
     }
 
     private static void warnOfUnchangeable(DeclaredQueue declared, OciQueue existing, Reconciler reconciler) {
-        Integer retention = declared.details().retentionInSeconds();
-        long actual = existing.settings().retention().toSeconds();
-        if (retention != null && retention != actual) {
-            reconciler.warnUnchangeable(
-                    declared.retentionLocation(),
-                    declared,
-                    "retentionInSeconds is " + actual + " and cannot be changed to " + retention
-                            + "; delete the queue and restart the server to recreate it");
+        CreateQueueDetails details = declared.details();
+        int retention = (int) existing.settings().retention().toSeconds();
+        warnIfDiffers(declared, QueueReader.RETENTION, retention, details.retentionInSeconds(), reconciler);
+        warnIfDiffers(declared, QueueType.NAME, QueueType.ofQueue(existing), details.queueType(), reconciler);
+        FifoQueueConfig actual = FifoQueueConfig.of(existing);
+        FifoQueueConfig wanted = details.fifoConfig();
+        if (actual != null && wanted != null) {
+            actual.byName()
+                    .forEach((key, value) ->
+                            warnIfDiffers(declared, key, value, wanted.byName().get(key), reconciler));
         }
         if (!existing.compartment().equals(declared.details().compartmentId())) {
             reconciler.warnUnchangeable(
                     declared.location(),
                     declared,
                     "the queue was moved to the compartment " + existing.compartment() + " and will stay there");
+        }
+    }
+
+    private static void warnIfDiffers(
+            DeclaredQueue declared, String key, Object actual, @Nullable Object wanted, Reconciler reconciler) {
+        if (wanted != null && !wanted.equals(actual)) {
+            reconciler.warnUnchangeable(
+                    declared.location(key),
+                    declared,
+                    key + " is " + actual + " and cannot be changed to " + wanted
+                            + "; delete the queue and restart the server to recreate it");
         }
     }
 

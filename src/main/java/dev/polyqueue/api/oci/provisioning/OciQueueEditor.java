@@ -11,7 +11,6 @@ import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.Precondition;
-import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -62,7 +61,7 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
     @Override
     public void change(Queue queue, Map<String, ?> body) {
         UpdateQueueDetails changes = new RequestDeclaration(body)
-                .unchangeable(ResourceAttributes.COMPARTMENT, QueueReader.RETENTION)
+                .unchangeable(QueueReader.FIXED.toArray(String[]::new))
                 .read((value, problems) ->
                         reader(problems).readChanges(value, "an OCI queue", UpdateQueueDetails.class));
         queues.update(new OciQueue(queue), changes, Precondition.NOT_BUSY);

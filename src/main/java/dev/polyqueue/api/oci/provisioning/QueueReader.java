@@ -8,6 +8,8 @@ import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
 import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.api.oci.queue.CapabilityDetails;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
+import dev.polyqueue.api.oci.queue.FifoQueueConfig;
+import dev.polyqueue.api.oci.queue.QueueType;
 import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,12 @@ final class QueueReader {
 
     static final String CONSUMER_GROUPS = "consumerGroups";
     static final String RETENTION = "retentionInSeconds";
+
+    /** The keys that only a new queue can have. */
+    static final List<String> FIXED =
+            List.of(ResourceAttributes.COMPARTMENT, RETENTION, QueueType.NAME, FifoQueueConfig.NAME);
+
+    private static final List<String> FIFO_KEYS = DetailsReader.fieldNames(FifoQueueConfig.class);
     private static final List<String> ATTRIBUTES = DetailsReader.fieldNames(CreateQueueDetails.class);
     private static final List<String> KEYS =
             Stream.concat(ATTRIBUTES.stream(), Stream.of(CONSUMER_GROUPS)).toList();
@@ -64,7 +73,8 @@ final class QueueReader {
                 section,
                 ATTRIBUTES,
                 field -> reader.readPart(field, CreateQueueDetails.class).asUpdate()::applyTo);
-        changesByKey.keySet().removeAll(List.of(ResourceAttributes.COMPARTMENT, RETENTION));
+        changesByKey.keySet().removeAll(FIXED);
+        Map<String, Object> fifoConfig = fifoConfig(section);
         if (name == null || problems.count() > before) {
             consumerGroups(section, null);
             return null;
@@ -73,14 +83,49 @@ final class QueueReader {
         if (defaultCompartment != null) {
             fields.putIfAbsent(ResourceAttributes.COMPARTMENT, defaultCompartment);
         }
+        fields.replace(FifoQueueConfig.NAME, fifoConfig);
         CreateQueueDetails queue = OciJson.convert(fields, CreateQueueDetails.class);
+        Capabilities capabilities = Capabilities.of(queue.capabilities());
+        if (queue.queueType() == QueueType.FIFO) {
+            problems.check(
+                    section.location(ResourceAttributes.CAPABILITIES), OciException.class, capabilities::checkSuitFifo);
+        } else if (queue.fifoConfig() != null) { // the API would ignore it
+            problems.add(
+                    section.location(FifoQueueConfig.NAME),
+                    "only a FIFO queue has a fifoConfig; add queueType: FIFO, or remove fifoConfig");
+        }
         return new DeclaredQueue(
                 section.location(),
-                section.location(RETENTION),
+                FIXED.stream().collect(Collectors.toMap(key -> key, section::location)),
                 Ocid.deriveQueue(region, queue.compartmentId(), name),
                 queue,
                 changesByKey,
-                consumerGroups(section, Capabilities.of(queue.capabilities())));
+                consumerGroups(section, capabilities));
+    }
+
+    /** Returns the valid values in {@code fifoConfig} as a request would have them, and reports the others. */
+    private Map<String, Object> fifoConfig(Section queue) {
+        if (!(queue.value(FifoQueueConfig.NAME) instanceof Value.Entries mapping)) {
+            return Map.of();
+        }
+        Section section = new Section(mapping, FifoQueueConfig.NAME, FIFO_KEYS, problems);
+        Map<String, Object> fields = fields(section, FIFO_KEYS);
+        return section.readEach(FIFO_KEYS, OciException.class, key -> {
+            Object value = asInRequest(Objects.requireNonNull(fields.get(key)));
+            OciJson.convert(Map.of(key, value), FifoQueueConfig.class)
+                    .applyTo(new QueueDefinition(CreateQueueDetails.DEFAULTS, Map.of(), Map.of()));
+            return value;
+        });
+    }
+
+    /** YAML reads even the API's TRUE and FALSE as flags, and gives every integer as a long. */
+    private static Object asInRequest(Object value) {
+        if (value instanceof Boolean flag) {
+            return flag ? FifoQueueConfig.TRUE : FifoQueueConfig.FALSE;
+        }
+        return value instanceof Long number && number.longValue() == number.intValue()
+                ? (Object) number.intValue()
+                : value;
     }
 
     /**
@@ -115,7 +160,12 @@ final class QueueReader {
         }
         boolean lacksCapability = section.value(ResourceAttributes.CAPABILITIES) == null
                 || capabilities != null && !known.supportsConsumerGroups();
-        if (!consumerGroups.isEmpty() && lacksCapability) {
+        boolean isFifo = Value.text(section.value(QueueType.NAME)).equals(QueueType.FIFO.name());
+        if (!consumerGroups.isEmpty() && isFifo) {
+            problems.add(
+                    section.location(CONSUMER_GROUPS),
+                    "a FIFO queue has no consumer groups; remove them, or use a standard queue");
+        } else if (!consumerGroups.isEmpty() && lacksCapability) {
             problems.add(
                     section.location(CONSUMER_GROUPS),
                     "consumer groups must be enabled on the queue; add capabilities: [{type: "

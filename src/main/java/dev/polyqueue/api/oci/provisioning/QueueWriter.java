@@ -2,6 +2,8 @@ package dev.polyqueue.api.oci.provisioning;
 
 import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
+import dev.polyqueue.api.oci.queue.FifoQueueConfig;
+import dev.polyqueue.api.oci.queue.QueueType;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
@@ -14,9 +16,12 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.provisioning.FileEntry;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -67,6 +72,8 @@ record QueueWriter(QueueService queues, long now) {
         return new FileEntry()
                 .put(ResourceAttributes.DISPLAY_NAME, name)
                 .put(ResourceAttributes.COMPARTMENT, queue.compartment())
+                .put(QueueType.NAME, QueueType.ofQueue(queue).name(), QueueType.STANDARD.name())
+                .put(FifoQueueConfig.NAME, fifoConfig(queue))
                 .put(
                         QueueReader.RETENTION,
                         settings.retention().toSeconds(),
@@ -92,6 +99,19 @@ record QueueWriter(QueueService queues, long now) {
                         queue.consumerGroups(now).stream()
                                 .filter(group -> !group.isPrimary() && remains(group.state(now)))
                                 .map(QueueWriter::write));
+    }
+
+    /** The values that differ from the defaults. */
+    private static Map<String, Object> fifoConfig(OciQueue queue) {
+        Map<String, Object> values = new HashMap<>();
+        if (queue.deduplicatesByContent()) {
+            values.put(FifoQueueConfig.CONTENT_BASED, true);
+        }
+        Duration window = queue.settings().deduplicationWindow();
+        if (!window.equals(QueueSettings.DEFAULT_DEDUPLICATION_WINDOW)) {
+            values.put(FifoQueueConfig.WINDOW, window.toSeconds());
+        }
+        return values;
     }
 
     /** Has the primary consumer group's current settings, whereas GetQueue keeps reporting the initial ones. */

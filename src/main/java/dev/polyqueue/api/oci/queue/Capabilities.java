@@ -69,7 +69,7 @@ public record Capabilities(
     }
 
     /** @throws OciException if a FIFO queue cannot have these capabilities */
-    void checkSuitFifo() {
+    public void checkSuitFifo() {
         if (supportsConsumerGroups()) {
             throw OciErrors.noConsumerGroups("remove the capability " + QueueCapability.CONSUMER_GROUPS);
         }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,10 @@ public record FifoQueueConfig(
         @Schema(types = "integer", minimum = "1", maximum = "1") @Nullable
         Object maxInflightPerChannel) {
 
+    public static final String NAME = "fifoConfig";
+    public static final String CONTENT_BASED = "isContentBasedDedupEnabled";
+    public static final String WINDOW = "deduplicationWindowSeconds";
+    private static final String MAX_IN_FLIGHT = "maxInflightPerChannel";
     public static final String TRUE = "TRUE";
     public static final String FALSE = "FALSE";
     static final int MAX_WINDOW_SECONDS = 604_800;
@@ -49,12 +54,21 @@ public record FifoQueueConfig(
                 : null;
     }
 
+    /** The values that are set, by their names in the API. */
+    public Map<String, Object> byName() {
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.compute(CONTENT_BASED, (name, absent) -> isContentBasedDedupEnabled);
+        values.compute(WINDOW, (name, absent) -> deduplicationWindowSeconds);
+        values.compute(MAX_IN_FLIGHT, (name, absent) -> maxInflightPerChannel);
+        return values;
+    }
+
     /**
      * Returns the definition of a new FIFO queue with these settings.
      *
      * @throws OciException if a value is invalid
      */
-    QueueDefinition applyTo(QueueDefinition definition) {
+    public QueueDefinition applyTo(QueueDefinition definition) {
         if (maxInflightPerChannel != null && !maxInflightPerChannel.equals(1)) {
             throw OciErrors.invalid("maxInflightPerChannel can only be 1; set it to 1 or leave it out");
         }
@@ -86,12 +100,11 @@ public record FifoQueueConfig(
     }
 
     /** @throws OciException if any of these values differs from the queue's */
-    public void checkRepeats(OciQueue queue) {
+    void checkRepeats(OciQueue queue) {
         FifoQueueConfig stored = of(queue);
         if (stored != null) {
-            checkRepeats("isContentBasedDedupEnabled", isContentBasedDedupEnabled, stored.isContentBasedDedupEnabled);
-            checkRepeats("deduplicationWindowSeconds", deduplicationWindowSeconds, stored.deduplicationWindowSeconds);
-            checkRepeats("maxInflightPerChannel", maxInflightPerChannel, stored.maxInflightPerChannel);
+            byName().forEach((name, value) ->
+                    checkRepeats(name, value, stored.byName().get(name)));
         } else if (!equals(NONE)) {
             throw OciErrors.invalid("A standard queue has no fifoConfig; leave it out, or create a FIFO queue");
         }

@@ -10,6 +10,8 @@ public enum QueueType {
     STANDARD,
     FIFO;
 
+    public static final String NAME = "queueType";
+
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static QueueType of(Object name) {
         return Arrays.stream(values())

@@ -61,7 +61,7 @@ public record UpdateQueueDetails(
      */
     public Revision revise(OciQueue before, Work work) {
         Capabilities requested = Capabilities.of(capabilities);
-        FifoQueueConfig.checkRepeats("queueType", queueType, QueueType.ofQueue(before));
+        FifoQueueConfig.checkRepeats(QueueType.NAME, queueType, QueueType.ofQueue(before));
         if (fifoConfig != null) {
             fifoConfig.checkRepeats(before);
         }

@@ -181,9 +181,10 @@ class MessageSearchRepository {
             SELECT ${defaultBucket} AS bucket, first.visible_at, first.id, first.message_group, first.sequence,
                    first.receive_count, first.first_received_at, first.sent_at, first.source, NULL AS channel,
                    NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
-                   octet_length(first.body) AS body_bytes, counted.messages, chosen.first_sequence AS cursor
+                   octet_length(first.body) AS body_bytes, counted.messages, chosen.ready_at,
+                   chosen.first_sequence AS cursor
             FROM (
-              SELECT message_group, first_sequence FROM fifo_message_group
+              SELECT message_group, first_sequence, ready_at FROM fifo_message_group
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                 AND ready_at > :readyAfter AND ${hasMessages(ready_at)}
                 AND first_sequence > :after AND (:pattern = '' OR message_group ~ :pattern)
@@ -210,9 +211,9 @@ class MessageSearchRepository {
             SELECT ${defaultBucket} AS bucket, first.visible_at, first.id, first.message_group, first.sequence,
                    first.receive_count, first.first_received_at, first.sent_at, first.source, NULL AS channel,
                    NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
-                   octet_length(first.body) AS body_bytes, counted.messages, 0 AS cursor
+                   octet_length(first.body) AS body_bytes, counted.messages, first.ready_at, 0 AS cursor
             FROM (
-              SELECT first.* FROM fifo_message_group
+              SELECT first.*, ready_at FROM fifo_message_group
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_delivery
                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
@@ -446,7 +447,11 @@ class MessageSearchRepository {
                 .param("maxCounted", MessageGroup.MAX_COUNTED)
                 .param("limit", limit)
                 .query((row, n) -> new MessageGroup(
-                        row.getString("message_group"), found(row), row.getInt("messages"), row.getLong("cursor")))
+                        row.getString("message_group"),
+                        found(row),
+                        row.getInt("messages"),
+                        row.getLong("ready_at"),
+                        row.getLong("cursor")))
                 .list();
     }
 

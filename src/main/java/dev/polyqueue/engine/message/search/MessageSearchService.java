@@ -143,7 +143,7 @@ public class MessageSearchService {
      * Reads a page of the message groups of a FIFO queue.
      *
      * @param text a part of the name, in upper or lower case; empty for all
-     * @param blocked whether to return only groups whose first message is hidden
+     * @param blocked whether to return only groups whose first message is hidden, or in OCI any message
      * @param after the cursor of the previous page's last group, or 0 to begin
      */
     public MessageGroups groups(
