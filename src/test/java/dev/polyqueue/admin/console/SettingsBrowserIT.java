@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -75,12 +76,13 @@ class SettingsBrowserIT {
         client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("team", "shop"))); // opens "More"
         pages.open("SQS/" + client.account + "/us-east-1/orders?view=settings");
         pages.press("Edit");
-        pages.fill("Maximum message size", "1024");
+        pages.resize("light", 1280);
 
         for (String missing : List.of("nowhere", "elsewhere")) {
             pages.fill("Dead-letter queue", missing);
             pages.fill("Maximum receives", "3");
-            pages.press("Save");
+            pages.browser.driver().executeScript("scrollTo(0, 0)");
+            pages.field("Maximum receives").sendKeys(Keys.ENTER); // the driver would scroll to the button
 
             WebElement refusal = pages.see(By.xpath("//p[@role='alert'][contains(., '%s')]".formatted(missing)));
             assertThat(pages.browser.driver().executeScript("""
@@ -88,6 +90,7 @@ class SettingsBrowserIT {
                     return document.elementFromPoint(left + 1, top + height / 2) === arguments[0];
                     """, refusal)).isEqualTo(true);
         }
+        pages.picture("settings-refusal");
     }
 
     @Test

@@ -404,7 +404,8 @@ class LargestValuesIT {
                 .until(
                         () -> new Answer(Http.send(built)),
                         answer -> answer.status() != 429
-                                && !(answer.status() >= 400
-                                        && answer.response().body().contains("Throttl")));
+                                && !(answer.status() == 403
+                                        && answer.response().body().contains("Throttled"))
+                                && !answer.response().body().contains("Rate exceeded"));
     }
 }
