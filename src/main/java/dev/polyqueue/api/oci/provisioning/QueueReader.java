@@ -88,7 +88,9 @@ final class QueueReader {
         Capabilities capabilities = Capabilities.of(queue.capabilities());
         if (queue.queueType() == QueueType.FIFO) {
             problems.check(
-                    section.location(ResourceAttributes.CAPABILITIES), OciException.class, capabilities::checkAllowedForFifo);
+                    section.location(ResourceAttributes.CAPABILITIES),
+                    OciException.class,
+                    capabilities::checkAllowedForFifo);
         } else if (queue.fifoConfig() != null) { // the API would ignore it
             problems.add(
                     section.location(FifoQueueConfig.NAME),
