@@ -21,6 +21,7 @@ enum QueueVariant {
     SQS_FIFO,
     OCI,
     OCI_CHANNEL,
+    OCI_FIFO,
     MNS,
     MNS_FIFO;
 
@@ -33,14 +34,14 @@ enum QueueVariant {
         return switch (this) {
             case SQS, SQS_FAIR -> engine.standard();
             case SQS_FIFO -> engine.fifo();
-            case OCI, OCI_CHANNEL -> engine.channelled(0);
+            case OCI, OCI_CHANNEL, OCI_FIFO -> engine.channelled(kind(), 0);
             case MNS, MNS_FIFO -> engine.mns(kind(), null);
         };
     }
 
     Route createWithDeadLetters(EngineFixture engine) {
-        if (this == OCI || this == OCI_CHANNEL) {
-            Queue queue = engine.channelled(1);
+        if (this == OCI || this == OCI_CHANNEL || this == OCI_FIFO) {
+            Queue queue = engine.channelled(kind(), 1);
             return new Route(
                     queue, queue, queue.deadLetterGroup(queue.primary()).orElseThrow());
         }
@@ -60,12 +61,13 @@ enum QueueVariant {
             case SQS_FAIR -> NewMessage.fair(bytes, Attributes.NONE, 0, "tenant");
             case SQS_FIFO, MNS_FIFO -> NewMessage.fifo(bytes, Attributes.NONE, 0, body, body);
             case OCI_CHANNEL -> NewMessage.inChannel(bytes, Attributes.NONE, Channel.named("channel"));
+            case OCI_FIFO -> NewMessage.inFifoChannel(bytes, Attributes.NONE, Channel.named(body), body);
             case MNS -> new NewMessage(bytes, Attributes.NONE, 0, MNS_PRIORITY, null, null, null);
         };
         return get(engine.messages.send(queue, List.of(message))).get(0);
     }
 
     private QueueKind kind() {
-        return this == SQS_FIFO || this == MNS_FIFO ? QueueKind.FIFO : QueueKind.STANDARD;
+        return this == SQS_FIFO || this == OCI_FIFO || this == MNS_FIFO ? QueueKind.FIFO : QueueKind.STANDARD;
     }
 }

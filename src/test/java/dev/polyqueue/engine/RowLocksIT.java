@@ -21,6 +21,7 @@ import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.function.RemoteFunction;
 import dev.polyqueue.engine.function.RemoteFunction.Handler;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -154,12 +155,49 @@ class RowLocksIT {
         }
     }
 
+    /** A channel of an OCI FIFO queue is a message group, and so is the same channel among its dead letters. */
+    @Nested
+    class FifoChannels {
+
+        @Test
+        void aPurgeWaitsForItsChannels() {
+            Queue queue = QueueVariant.OCI_FIFO.create(engine);
+            QueueVariant.OCI_FIFO.send(engine, queue, "a");
+            String ofQueue = " WHERE queue_id = " + queue.id();
+
+            assertLocksBefore("fifo_message_group" + ofQueue, "fifo_delivery" + ofQueue, () -> {
+                engine.messages.purge(queue, List.of(queue.primary()), List.of(Channel.named("a")));
+                return true;
+            });
+
+            assertThat(engine.receive(queue, 1)).isEmpty();
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {false, true})
+        void aRedriveWaitsForItsChannelAtBothEnds(boolean destination) {
+            Route route = deadLetter(QueueVariant.OCI_FIFO);
+            Queue queue = route.source();
+            engine.sendFifo(queue, "dead", "later", "later");
+            List<MessagePosition> seen = engine.positions(queue, route.deadLetters());
+            String ofQueue = " WHERE queue_id = " + queue.id();
+            int held = (destination ? queue.primary() : route.deadLetters()).id();
+
+            assertLocksBefore(
+                    "fifo_message_group" + ofQueue + " AND consumer_group_id = " + held,
+                    "fifo_delivery" + ofQueue,
+                    () -> bulkTasks.apply(queue, route.deadLetters(), BulkAction.REDRIVE, seen));
+
+            assertThat(bodies(engine.receive(queue, 10))).containsExactly("later", "dead");
+        }
+    }
+
     /** A message that is moved into a queue while another server purges it must not be lost with the old messages. */
     @Nested
     class Purges {
 
         @ParameterizedTest
-        @EnumSource(names = {"SQS", "SQS_FIFO", "MNS", "MNS_FIFO"})
+        @EnumSource(names = {"SQS", "SQS_FIFO", "OCI_FIFO", "MNS", "MNS_FIFO"})
         void aRedriveWaitsForAPurgeOfItsDestination(QueueVariant variant) {
             Route route = deadLetter(variant);
 
@@ -179,18 +217,20 @@ class RowLocksIT {
                     .containsExactly("dead");
         }
 
-        @Test
-        void aRedriveDoesNotBringBackADeadLetterThatIsBeingPurged() {
-            Route route = deadLetter(QueueVariant.OCI);
+        @ParameterizedTest
+        @EnumSource(names = {"OCI", "OCI_FIFO"})
+        void aRedriveDoesNotBringBackADeadLetterThatIsBeingPurged(QueueVariant variant) {
+            Route route = deadLetter(variant);
 
             assertThat(redriveDuringPurge(route, route.deadLetters().id())).isEqualTo(new BulkResult(0, 1, 0));
 
             assertThat(engine.receive(route.source(), 1)).isEmpty();
         }
 
-        @Test
-        void aServerThatHasMissedAPurgeDoesNotRedriveItsDeadLetters() {
-            Route route = deadLetter(QueueVariant.OCI);
+        @ParameterizedTest
+        @EnumSource(names = {"OCI", "OCI_FIFO"})
+        void aServerThatHasMissedAPurgeDoesNotRedriveItsDeadLetters(QueueVariant variant) {
+            Route route = deadLetter(variant);
             List<MessagePosition> seen = engine.positions(route.target(), route.deadLetters());
             engine.queues.purge(route.target().key(), group -> group.isDeadLetterGroup());
 
@@ -208,15 +248,6 @@ class RowLocksIT {
                 server.bean(AccountService.class).purge(account);
                 return true;
             });
-        }
-
-        private Route deadLetter(QueueVariant variant) {
-            Route route = variant.createWithDeadLetters(engine);
-            variant.send(engine, route.source(), "dead");
-            get(engine.receiving(route.source(), 1, 0, 0));
-            await().until(() -> engine.receive(route.source(), 1).isEmpty()
-                    && engine.positions(route.target(), route.deadLetters()).size() == 1);
-            return route;
         }
 
         private BulkResult redriveDuringPurge(Route route) {
@@ -357,6 +388,15 @@ class RowLocksIT {
         private static Handler handler() {
             return new Handler(UUID.randomUUID(), SharedServer.NO_FUNCTION, null);
         }
+    }
+
+    private Route deadLetter(QueueVariant variant) {
+        Route route = variant.createWithDeadLetters(engine);
+        variant.send(engine, route.source(), "dead");
+        get(engine.receiving(route.source(), 1, 0, 0));
+        await().until(() -> engine.receive(route.source(), 1).isEmpty()
+                && engine.positions(route.target(), route.deadLetters()).size() == 1);
+        return route;
     }
 
     /** Makes a call wait for another server's uncommitted change, commits that, and returns the call's result. */

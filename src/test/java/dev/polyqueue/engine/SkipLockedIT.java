@@ -105,7 +105,8 @@ class SkipLockedIT {
     void deadLetteringSkipsAMessageThatAnotherServerIsMoving(QueueVariant variant) {
         Route route = variant.createWithDeadLetters(engine);
         SentMessage first = sendTwo(variant, route.source());
-        assertThat(engine.receive(route.source(), 2)).hasSize(2);
+        assertThat(engine.receive(route.source(), 1)).hasSize(1);
+        assertThat(engine.receive(route.source(), 1)).hasSize(1);
 
         try (HeldLock other = hold(route.source(), route.source().primary(), first)) {
             engine.clock.advance(PAST_VISIBILITY_TIMEOUT);

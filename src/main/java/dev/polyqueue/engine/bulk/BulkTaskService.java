@@ -6,6 +6,7 @@ import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
@@ -36,6 +37,7 @@ public class BulkTaskService {
     private final SelectedMessageRepository selected;
     private final BulkActionRunner actionRunner;
     private final TaskRunner runner;
+    private final QueueCache queues;
     private final ClockRegistry clocks;
 
     BulkTaskService(
@@ -43,22 +45,25 @@ public class BulkTaskService {
             SelectedMessageRepository selected,
             BulkActionRunner actionRunner,
             TaskRunner runner,
+            QueueCache queues,
             ClockRegistry clocks) {
         this.repository = repository;
         this.selected = selected;
         this.actionRunner = actionRunner;
         this.runner = runner;
+        this.queues = queues;
         this.clocks = clocks;
     }
 
-    /** Changes a few messages at once. */
+    /** Changes a few messages at once. Skips the rest if their consumer group is purged or deleted meanwhile. */
     public BulkResult apply(
             Queue queue, ConsumerGroup consumerGroup, BulkAction action, List<MessagePosition> messages) {
-        Selection selection = new Selection(queue, consumerGroup, action);
+        Queue current = queue;
         BulkResult result = BulkResult.NOTHING;
         int tries = 0;
         while (result.total() < messages.size()) {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
+            Selection selection = new Selection(current, consumerGroup, action);
             Optional<BulkStep> step = runner.tryStep(
                     context -> actionRunner.apply(selection, next, clocks.now(queue.account()), context));
             if (step.isPresent()) {
@@ -66,6 +71,13 @@ public class BulkTaskService {
             } else if (++tries == MAX_TRIES) {
                 throw new StoreUnavailableException(
                         new IllegalStateException("other servers keep changing the queues"));
+            } else {
+                current = queues.find(queue.key())
+                        .filter(found -> found.consumerGroup(consumerGroup.id()).isPresent())
+                        .orElse(null);
+                if (current == null) {
+                    return result.plus(new BulkResult(0, next.size(), 0));
+                }
             }
         }
         return result;
