@@ -57,6 +57,11 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
             rate("sns-filters", "SNS, to one of 1,000 by filter policies", Kind.SNS, on -> SnsTopic.filtered(on, 1000)),
             rate("oci", "OCI Queue", Kind.POLYQUEUE, cycle(OCI, 1, 1)),
             rate(
+                    "oci-fifo",
+                    "OCI Queue, FIFO",
+                    Kind.POLYQUEUE,
+                    on -> new Cycle(Queues.create(on, OciApi.FIFO, 1), 1, 100, Backlog.none())),
+            rate(
                     "oci-groups",
                     "OCI Queue, deliveries to 10 consumer groups",
                     Kind.POLYQUEUE,
@@ -81,6 +86,10 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     "1,000 FIFO queues",
                     Kind.SQS,
                     on -> new Cycle(Queues.create(on, new SqsApi(true), 1000), 1, 100, Backlog.none())),
+            channelGet("oci-get", "a get", false, 0),
+            channelGet("oci-get-busy", "a get beside 2,000 busy channels", false, 2000),
+            channelGet("oci-filter", "a filtered get", true, 0),
+            channelGet("oci-filter-busy", "a filtered get beside 2,000 busy channels", true, 2000),
             busyQueues(8, 128),
             busyQueues(8, 512),
             busyQueues(28, 512),
@@ -110,6 +119,15 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
 
     private static Case backlog(String name, String title, Api api, Supplier<Backlog> backlog) {
         return rate(name, title, Kind.BACKLOG, on -> new Cycle(Queues.create(on, api, 1), 1, 0, backlog.get()));
+    }
+
+    private static Case channelGet(String name, String title, boolean filtered, int busyChannels) {
+        return new Case(
+                name,
+                "OCI Queue, FIFO: " + title,
+                Unit.MILLISECONDS,
+                Kind.POLYQUEUE,
+                on -> new ChannelGet(on, filtered, busyChannels));
     }
 
     private static Case busyQueues(int queues, int clients) {

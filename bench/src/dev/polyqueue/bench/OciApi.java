@@ -9,16 +9,25 @@ import tools.jackson.databind.JsonNode;
  * OCI Queue, without signatures.
  *
  * @param consumerGroups how many each queue has, including the primary one
+ * @param fifo whether the queues are FIFO queues, in which a message's group is its channel
  */
-record OciApi(int consumerGroups) implements Api {
+record OciApi(int consumerGroups, boolean fifo) implements Api {
 
     private static final String COMPARTMENT = "ocid1.compartment.oc1..bench";
+
+    static final OciApi FIFO = new OciApi(1, true);
+
+    OciApi(int consumerGroups) {
+        this(consumerGroups, false);
+    }
 
     @Override
     public Queue createQueue(Client client, String name) {
         String capabilities = consumerGroups > 1 ? ",\"capabilities\":[{\"type\":\"CONSUMER_GROUPS\"}]" : "";
-        client.call(request("POST", "/queues", """
-                {"displayName":"%s","compartmentId":"%s","visibilityInSeconds":%d%s}""".formatted(name, COMPARTMENT, VISIBILITY_SECONDS, capabilities)));
+        String type = fifo ? ",\"queueType\":\"FIFO\"" : "";
+        client.call(
+                request("POST", "/queues", """
+                {"displayName":"%s","compartmentId":"%s","visibilityInSeconds":%d%s}""".formatted(name, COMPARTMENT, VISIBILITY_SECONDS, capabilities + type)));
         String id = ids(client, "/queues?compartmentId=" + COMPARTMENT + "&displayName=" + name)
                 .get(0);
         for (int i = 1; i < consumerGroups; i++) {
@@ -40,15 +49,19 @@ record OciApi(int consumerGroups) implements Api {
         return request(
                 "POST",
                 "/queues/" + queue.address() + "/messages",
-                messages.stream()
-                        .map(message -> "{\"content\":\"" + message.body() + "\"}")
-                        .collect(joining(",", "{\"messages\":[", "]}")));
+                messages.stream().map(this::entry).collect(joining(",", "{\"messages\":[", "]}")));
     }
 
     @Override
     public Request receive(Queue queue, String consumerGroup, int maxMessages, int waitSeconds) {
         String query = "limit=" + maxMessages + "&timeoutInSeconds=" + waitSeconds;
         return request("GET", target(queue, "/messages?" + query, consumerGroup), "");
+    }
+
+    /** Gets a message of one channel, without waiting. */
+    Request receiveFrom(Queue queue, int channel) {
+        String query = "limit=1&timeoutInSeconds=0&channelFilter=" + channel;
+        return request("GET", target(queue, "/messages?" + query, queue.address()), "");
     }
 
     @Override
@@ -83,6 +96,14 @@ record OciApi(int consumerGroups) implements Api {
                     + stats.required("inFlightMessages").asLong();
         }
         return count;
+    }
+
+    private String entry(Message message) {
+        String content = "{\"content\":\"" + message.body() + "\"";
+        return fifo
+                ? content + ",\"messageDeduplicationId\":\"" + message.number() + "\",\"metadata\":{\"channelId\":\""
+                        + message.group() + "\"}}"
+                : content + "}";
     }
 
     private static List<String> ids(Client client, String target) {
