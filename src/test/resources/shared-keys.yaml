@@ -12,6 +12,7 @@ oci:
   - {id: t/owner/f, publicKeyFile: oci.pem}
   - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*]}
   - {id: t/worker/f, publicKeyFile: oci.pem, actions: [DeleteMessage]}
+  - {id: t/small/f, publicKeyFile: oci.pem, queues: [small-*], maxMessages: 2}
 mns:
   - {id: OWNER, secret: secret}
   - {id: SUBSCRIBER, secret: secret, actions: [Subscribe]}

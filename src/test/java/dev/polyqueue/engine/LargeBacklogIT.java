@@ -22,6 +22,7 @@ import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class LargeBacklogIT {
 
     private static final int BACKLOG = 2_600;
-    /** A receive may remove one row for each message that it asks for, on top of a step's 1,000. */
+    /** A receive may remove one row of each group for each message that it asks for, on top of a step's 1,000. */
     private static final int MAX_PER_TRANSACTION = 1_010;
 
     private static final List<String> TABLES = List.of("delivery", "fifo_delivery", "fifo_message_group", "payload");
@@ -82,6 +83,13 @@ class LargeBacklogIT {
         ONE_MESSAGE_GROUP(QueueVariant.SQS_FIFO, i -> fifo("g")),
         FOUR_MESSAGE_GROUPS(QueueVariant.MNS_FIFO, i -> fifo("g" + i % 4)),
         CHANNELS(QueueVariant.OCI, i -> NewMessage.inChannel(bytes("x"), Attributes.NONE, Channel.named("c" + i % 4))),
+        FIFO_CHANNELS(
+                QueueVariant.OCI_FIFO,
+                i -> NewMessage.inFifoChannel(
+                        bytes("x"),
+                        Attributes.NONE,
+                        Channel.named("c" + i % 4),
+                        UUID.randomUUID().toString())),
         PRIORITIES(QueueVariant.MNS, i -> new NewMessage(bytes("x"), Attributes.NONE, 0, 1 + i % 4, null, null, null));
 
         private final QueueVariant variant;
@@ -117,7 +125,7 @@ class LargeBacklogIT {
         Queue queue = expired(backlog);
         send(queue, 1, backlog.message);
 
-        assertThat(get(engine.receiving(queue, 10, 30_000, 15_000))).hasSize(1);
+        assertThat(get(engine.receiving(queue, 2, 30_000, 15_000))).hasSize(1);
     }
 
     @ParameterizedTest
@@ -166,10 +174,11 @@ class LargeBacklogIT {
                 .isEmpty();
     }
 
-    @Test
-    void channelsArePurgedInSteps() {
-        Queue queue = engine.channelled(0);
-        send(queue, BACKLOG, Backlog.CHANNELS.message);
+    @ParameterizedTest
+    @EnumSource(names = {"CHANNELS", "FIFO_CHANNELS"})
+    void channelsArePurgedInSteps(Backlog backlog) {
+        Queue queue = backlog.variant.create(engine);
+        send(queue, BACKLOG, backlog.message);
         List<Channel> channels =
                 Stream.of("c0", "c1", "c2", "c0").map(Channel::named).toList();
 

@@ -3,10 +3,12 @@ package dev.polyqueue.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.store.MessageStore;
 import dev.polyqueue.engine.message.store.VisibilityWindow;
 import dev.polyqueue.engine.queue.Provider;
@@ -51,6 +53,8 @@ class OldSnapshotIT {
     private static final int SAMPLE = 100;
     private static final double MAX_RATIO = 3;
 
+    private static final Channel CHANNEL = Channel.named("channel");
+
     private static TestServer server;
     private static EngineFixture engine;
     private static Connection snapshot;
@@ -80,11 +84,12 @@ class OldSnapshotIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"standard", "FIFO", "OCI"})
+    @ValueSource(strings = {"standard", "FIFO", "OCI", "OCI FIFO"})
     void aLongRunningTransactionDoesNotSlowDownQueues(String kind) {
         Queue queue = switch (kind) {
             case "FIFO" -> engine.fifo();
             case "OCI" -> engine.channelled(0);
+            case "OCI FIFO" -> engine.channelled(QueueKind.FIFO, 0);
             default -> engine.standard();
         };
         work(queue); // the first statements are planned
@@ -165,7 +170,7 @@ class OldSnapshotIT {
         }
     }
 
-    /** Sends messages, each to another message group, receives and deletes them. */
+    /** Sends messages, each to another message group or all to one FIFO channel, receives and deletes them. */
     private static void exchange(Queue queue, int messages) {
         int first = sent;
         sent += messages;
@@ -175,8 +180,12 @@ class OldSnapshotIT {
                         .mapToObj(i -> message(queue, "group " + i, "message " + (first + i)))
                         .toList()));
         for (int left = messages; left > 0; ) {
-            List<Receipt> receipts =
-                    engine.receive(queue, left).stream().map(Delivery::receipt).toList();
+            Channel filter = queue.hasFifoChannels() && first % 2 == 0 ? CHANNEL : null;
+            Receive receive =
+                    new Receive(queue, queue.primary(), filter, left, Receive.ANY_SIZE, 30_000, 0, () -> true, null);
+            List<Receipt> receipts = EngineFixture.get(engine.messages.receive(receive)).stream()
+                    .map(Delivery::receipt)
+                    .toList();
             EngineFixture.get(
                     engine.messages.delete(queue, receipts, queue.isFifo() ? ReceiptRule.IN_FLIGHT : ReceiptRule.ANY));
             left -= receipts.size();
@@ -185,6 +194,9 @@ class OldSnapshotIT {
 
     private static NewMessage message(Queue queue, String messageGroup, String body) {
         byte[] bytes = EngineFixture.bytes(body);
+        if (queue.hasFifoChannels()) {
+            return NewMessage.inFifoChannel(bytes, Attributes.NONE, CHANNEL, body);
+        }
         return queue.isFifo()
                 ? NewMessage.fifo(bytes, Attributes.NONE, 0, messageGroup, body)
                 : NewMessage.standard(bytes, Attributes.NONE, 0);

@@ -22,13 +22,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -52,7 +55,8 @@ class PlansIT {
                 Statement analyze = connection.createStatement()) {
             analyze.execute("VACUUM ANALYZE");
         }
-        explaining = connect();
+        JdbcConnectionDetails details = server.bean(JdbcConnectionDetails.class);
+        explaining = connect(details.getJdbcUrl(), details.getUsername(), details.getPassword());
     }
 
     @AfterAll
@@ -101,9 +105,9 @@ class PlansIT {
                     List.of("delivery_received", "consumer_group_id = receive_count >= visible_at")),
             Map.entry(
                     "DeadLetterRepository.LOCK_DUE_GROUPS",
-                    List.of("fifo_message_group_seen", "consumer_group_id = ready_at")),
+                    List.of("fifo_message_group_seen", "consumer_group_id = ready_at, first_timeout_at) <=")),
             Map.entry(
-                    "DeadLetterRepository.DUE_HEADS",
+                    "DeadLetterRepository.DUE_IN_GROUPS",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "DeadLetterRepository.READ",
@@ -118,6 +122,24 @@ class PlansIT {
             Map.entry(
                     "MessageGroupRepository.UPDATE_HEADS",
                     List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "MessageGroupRepository.LOCK_CHANNEL",
+                    List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "MessageQueryRepository.FIFO_CHANNELS",
+                    List.of("fifo_message_group_pkey", "consumer_group_id = message_group >")),
+            Map.entry(
+                    "MessageQueryRepository.COUNT_FIFO_CHANNEL",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "MessageQueryRepository.SIZE_FIFO_CHANNEL",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "FifoDeliveryRepository.PURGE",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "FifoDeliveryRepository.PURGE_DEDUPLICATION_IDS",
+                    List.of("fifo_deduplication_pkey", "consumer_group_id = scope =")),
             Map.entry(
                     "MessageGroupRepository.LOCK_READY",
                     List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
@@ -134,10 +156,10 @@ class PlansIT {
                     "FifoDeliveryRepository.CLAIM",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
-                    "FifoDeliveryRepository.DELETE_IN_FLIGHT",
+                    "FifoDeliveryRepository.DELETE_RECEIVED",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
-                    "FifoDeliveryRepository.HIDE_IN_FLIGHT",
+                    "FifoDeliveryRepository.HIDE_RECEIVED",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "FifoDeliveryRepository.REMOVE",
@@ -174,6 +196,57 @@ class PlansIT {
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence >=")),
             Map.entry("MessageMaintenanceRepository.SETTLED_PAYLOADS", List.of("delivery_shared", "id =")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
+
+    /**
+     * At the time 2000, each of 2,000 channels has 10 messages in flight and 10 behind them, and the channel 1500 is
+     * free again.
+     */
+    private static final String BUSY_CHANNELS = """
+            INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id) VALUES (1, 1, 1);
+            INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, ready_at,
+                                            first_timeout_at, first_sequence, last_sequence)
+            SELECT 1, 1, channel, 1, timeout, timeout, 1, 10
+            FROM generate_series(1, 2000) AS channel,
+                 coalesce(CASE channel WHEN 1500 THEN 1500 END, 9000 + channel) AS timeout;
+            INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, id, sent_at, visible_at,
+                                       receive_count, body)
+            SELECT 1, 1, message_group, n, n, 1000, CASE WHEN n <= 10 THEN ready_at ELSE 1000 END, (n <= 10)::int, ''
+            FROM fifo_message_group, generate_series(1, 20) AS n WHERE queue_id = 1;
+            INSERT INTO fifo_deduplication (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
+            SELECT 1, 1, message_group, sequence, id, sequence, 9000 FROM fifo_delivery WHERE queue_id = 1
+            """;
+
+    /** Statements that must not read the other channels of {@link #BUSY_CHANNELS}. */
+    private static final List<String> ON_ONE_CHANNEL = List.of(
+            "MessageGroupRepository.LOCK_CHANNEL",
+            "MessageGroupRepository.LOCK_READY",
+            "MessageGroupRepository.UPDATE_HEADS",
+            "FifoDeliveryRepository.HEADS",
+            "FifoDeliveryRepository.PURGE",
+            "FifoDeliveryRepository.PURGE_DEDUPLICATION_IDS",
+            "DeadLetterRepository.NEXT_DUE",
+            "DeadLetterRepository.LOCK_DUE_GROUPS",
+            "DeadLetterRepository.DUE_IN_GROUPS",
+            "MessageQueryRepository.NEXT_VISIBLE",
+            "MessageQueryRepository.FIFO_CHANNELS",
+            "MessageQueryRepository.COUNT_FIFO_CHANNEL",
+            "MessageQueryRepository.SIZE_FIFO_CHANNEL");
+
+    /** The parameters of those statements, by value. A parameter that is an array gets one element. */
+    private static final Map<String, List<String>> ARGUMENTS = Map.of(
+            "0", List.of("after", "bucket", "expiredUntil", "sentAfter", "startReadyAt", "startSequence"),
+            "1", List.of("consumerGroupId", "firstSequence", "position", "queueId", "queueIds", "receives"),
+            "10", List.of("lastSequence", "limit", "maxReceives", "perGroup"),
+            "1500", List.of("channel", "last", "messageGroup"),
+            "2000", List.of("now"),
+            "5000", List.of("lookAhead", "maxBytes", "retention", "until"),
+            "true", List.of("anyQueue"),
+            "FIFO", List.of("kind"),
+            "FIFO_CHANNEL", List.of("bucketing"));
+
+    /** The index entries and rows of FIFO tables that this connection has read. Only differences mean anything. */
+    private static final String ROWS_READ =
+            "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relname LIKE 'fifo%'";
 
     static Set<String> statements() {
         return STATEMENTS.keySet();
@@ -243,6 +316,54 @@ class PlansIT {
         assertThat(plan("DeadLetterRepository.NEXT_DUE")).contains("using fifo_message_group_seen");
     }
 
+    /** PostgreSQL has counted the rows either while the tables were empty, or after they were filled. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void statementsOnAFifoChannelDoNotReadThousandsOfBusyOnes(boolean counted) throws SQLException {
+        assumeFalse(PostgresChoice.isCitus(), "Nothing is distributed here");
+        TestDatabase database = TestPostgres.newDatabaseWithTables();
+        for (String table : List.of("fifo_delivery", "fifo_message_group", "fifo_deduplication")) {
+            database.jdbc().execute("ALTER TABLE " + table + " SET (autovacuum_enabled = false)");
+        }
+        (counted ? List.of(BUSY_CHANNELS, "ANALYZE") : List.of("VACUUM ANALYZE", BUSY_CHANNELS))
+                .forEach(database.jdbc()::execute);
+
+        Map<String, Long> rowsRead = new TreeMap<>();
+        try (Connection connection = connect(database.url(), database.user(), database.password())) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+            jdbc.execute("SET plan_cache_mode = force_generic_plan");
+            connection.setAutoCommit(false);
+            for (String statement : ON_ONE_CHANNEL) {
+                long before = jdbc.queryForObject(ROWS_READ, Long.class);
+                for (String text : STATEMENTS.get(statement).split(";\n")) {
+                    jdbc.execute("DEALLOCATE ALL; PREPARE statement AS " + numbered(text));
+                    jdbc.execute("EXECUTE statement(" + arguments(text) + ")");
+                }
+                rowsRead.put(statement, jdbc.queryForObject(ROWS_READ, Long.class) - before);
+                connection.rollback();
+            }
+        }
+
+        assertThat(rowsRead)
+                .allSatisfy((statement, rows) -> assertThat(rows).as(statement).isBetween(1L, 50L));
+    }
+
+    private static String arguments(String text) {
+        return parameters(text).stream()
+                .map(name -> {
+                    String value = ARGUMENTS.keySet().stream()
+                            .filter(candidate -> ARGUMENTS.get(candidate).contains(name))
+                            .findAny()
+                            .orElseThrow(() -> new AssertionError("no value for :" + name));
+                    boolean array = name.equals("queueIds")
+                            || Pattern.compile(":" + name + "::\\w+\\[")
+                                    .matcher(text)
+                                    .find();
+                    return array ? "'{" + value + "}'" : "'" + value + "'";
+                })
+                .collect(Collectors.joining(", "));
+    }
+
     /** PostgreSQL refuses a prepared statement whose columns have changed, which would break a rolling upgrade. */
     @Test
     void noResultChangesWhenAMigrationAddsAColumn() throws SQLException {
@@ -310,13 +431,17 @@ class PlansIT {
                         .replaceAll(number -> values.get(Integer.parseInt(number.group(1)) - 1)));
     }
 
-    private static String numbered(String text) {
-        List<String> names = PARAMETER
+    private static List<String> parameters(String text) {
+        return PARAMETER
                 .matcher(text)
                 .results()
                 .map(name -> name.group(1))
                 .distinct()
                 .toList();
+    }
+
+    private static String numbered(String text) {
+        List<String> names = parameters(text);
         return PARAMETER.matcher(text).replaceAll(name -> "\\$" + (names.indexOf(name.group(1)) + 1));
     }
 
@@ -332,10 +457,9 @@ class PlansIT {
     }
 
     /** A connection with the settings of the server's, but without its protocol, which asks for the parameters. */
-    private static Connection connect() throws SQLException {
-        JdbcConnectionDetails details = server.bean(JdbcConnectionDetails.class);
-        String url = details.getJdbcUrl() + (details.getJdbcUrl().contains("?") ? "&" : "?") + "preferQueryMode=simple";
-        Connection connection = DriverManager.getConnection(url, details.getUsername(), details.getPassword());
+    private static Connection connect(String url, String user, String password) throws SQLException {
+        Connection connection = DriverManager.getConnection(
+                url + (url.contains("?") ? "&" : "?") + "preferQueryMode=simple", user, password);
         List<String> settings = server.bean("shortTransactions", TransactionExecutor.class)
                 .submit(() -> server.bean(JdbcClient.class)
                         .sql(

@@ -21,12 +21,15 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Conditions in the engine's statements that matter only in rare situations, which no conformance test reaches. */
 class StatementGuardsIT {
@@ -54,9 +57,10 @@ class StatementGuardsIT {
         assertThat(writers).hasSize(3).containsOnly(writers.get(0));
     }
 
-    @Test
-    void aReceiveFromAChannelLeavesOneThatSharesItsBucket() {
-        Queue queue = withBothChannels();
+    @ParameterizedTest
+    @EnumSource
+    void aReceiveFromAChannelLeavesOneThatSharesItsBucket(QueueKind kind) {
+        Queue queue = withBothChannels(kind);
 
         Receive receive =
                 new Receive(queue, queue.primary(), SECOND, 10, Receive.ANY_SIZE, 30_000, 0, () -> true, null);
@@ -64,20 +68,24 @@ class StatementGuardsIT {
         assertThat(bodies(get(engine.messages.receive(receive)))).containsExactly("second");
     }
 
-    @Test
-    void aPurgeOfAChannelLeavesOneThatSharesItsBucket() {
-        Queue queue = withBothChannels();
+    @ParameterizedTest
+    @EnumSource
+    void aPurgeOfAChannelLeavesOneThatSharesItsBucket(QueueKind kind) {
+        Queue queue = withBothChannels(kind);
 
         engine.messages.purge(queue, List.of(queue.primary()), List.of(FIRST));
 
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("second");
     }
 
-    private Queue withBothChannels() {
-        Queue queue = engine.channelled(0);
+    private Queue withBothChannels(QueueKind kind) {
+        Queue queue = engine.channelled(kind, 0);
         for (Channel channel : List.of(FIRST, SECOND)) {
-            get(engine.messages.send(
-                    queue, List.of(NewMessage.inChannel(bytes(channel.name()), Attributes.NONE, channel))));
+            byte[] body = bytes(channel.name());
+            NewMessage message = queue.isFifo()
+                    ? NewMessage.inFifoChannel(body, Attributes.NONE, channel, "same")
+                    : NewMessage.inChannel(body, Attributes.NONE, channel);
+            get(engine.messages.send(queue, List.of(message)));
         }
         return queue;
     }
@@ -97,11 +105,12 @@ class StatementGuardsIT {
         engine.queues.delete(source.key());
     }
 
-    @Test
-    void aDeadLetterThatIsInFlightDoesNotReturnToItsConsumerGroup() {
-        Route route = QueueVariant.OCI.createWithDeadLetters(engine);
+    @ParameterizedTest
+    @EnumSource(names = {"OCI", "OCI_FIFO"})
+    void aDeadLetterThatIsInFlightDoesNotReturnToItsConsumerGroup(QueueVariant variant) {
+        Route route = variant.createWithDeadLetters(engine);
         Queue queue = route.source();
-        QueueVariant.OCI.send(engine, queue, "dead");
+        variant.send(engine, queue, "dead");
         get(engine.receiving(queue, 1, 0, 0));
         await().until(() -> engine.receive(queue, 1).isEmpty()
                 && !engine.receive(queue, route.deadLetters(), 1).isEmpty());

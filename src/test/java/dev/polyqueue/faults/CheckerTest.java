@@ -68,7 +68,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_FIFO", "OCI", "MNS"})
+    @EnumSource(names = {"SQS_FIFO", "OCI", "OCI_FIFO", "MNS"})
     void aRefusedDeleteDoesNotExplainAMissingMessage(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -86,7 +86,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_FIFO", "OCI", "MNS"})
+    @EnumSource(names = {"SQS_FIFO", "OCI", "OCI_FIFO", "MNS"})
     void anUnansweredDeleteWithAnOutdatedHandleDoesNotExplainAMissingMessage(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -164,7 +164,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OCI", "MNS"})
+    @EnumSource(names = {"OCI", "OCI_FIFO", "MNS"})
     void aSecondDeleteMustNotSucceedElsewhere(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -299,7 +299,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_FIFO", "OCI", "MNS"})
+    @EnumSource(names = {"SQS_FIFO", "OCI", "OCI_FIFO", "MNS"})
     void anOlderHandleReleasesNothingElsewhere(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -322,7 +322,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_STANDARD", "OCI"})
+    @EnumSource(names = {"SQS_STANDARD", "OCI", "OCI_FIFO"})
     void anExtensionThroughAnExpiredHandleMustBeHonored(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -383,8 +383,31 @@ class CheckerTest {
     }
 
     @Test
-    void aFifoMessageMustNotOvertakeAnEarlierOne() {
-        Script script = new Script(QueueType.SQS_FIFO);
+    void anOciChannelIsBusyWhileALaterMessageIsInFlight() {
+        Script script = new Script(QueueType.OCI_FIFO);
+        script.send(0, 1, ACKNOWLEDGED, "a", "b");
+        List<Delivery> both = script.receiveBatch(2, 3, 10, "a", "b");
+        script.change(4, 5, ACKNOWLEDGED, both.get(0), 0);
+        script.consume(6, "a");
+        script.delete(8, 9, ACKNOWLEDGED, both.get(1));
+        assertThat(script.brokenRules()).containsExactly(Rule.ONE_HOLDER_OF_A_MESSAGE_GROUP);
+    }
+
+    @Test
+    void anUnansweredDeleteMayFreeAnOciChannel() {
+        Script script = new Script(QueueType.OCI_FIFO);
+        script.send(0, 1, ACKNOWLEDGED, "a", "b");
+        List<Delivery> both = script.receiveBatch(2, 3, 10, "a", "b");
+        script.change(4, 5, ACKNOWLEDGED, both.get(0), 0);
+        script.delete(5, 6, UNKNOWN, both.get(1));
+        script.consume(7, "a");
+        assertThat(script.brokenRules()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS_FIFO", "OCI_FIFO"})
+    void aFifoMessageMustNotOvertakeAnEarlierOne(QueueType type) {
+        Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a", "b");
         script.consume(2, "b", "a");
         assertThat(script.brokenRules()).containsExactly(Rule.FIFO_ORDER);
@@ -486,7 +509,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_STANDARD", "OCI"})
+    @EnumSource(names = {"SQS_STANDARD", "OCI", "OCI_FIFO"})
     void anExpiredHandleStillDeletesInStandardAndOciQueues(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -515,7 +538,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_FIFO", "OCI", "MNS"})
+    @EnumSource(names = {"SQS_FIFO", "OCI", "OCI_FIFO", "MNS"})
     void aHandleMustNotWorkAfterAnotherReceive(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");
@@ -552,7 +575,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_FIFO", "OCI", "MNS"})
+    @EnumSource(names = {"SQS_FIFO", "OCI", "OCI_FIFO", "MNS"})
     void aSlowRequestMayFindItsHandleExpired(QueueType type) {
         Script script = new Script(type);
         script.send(0, 1, ACKNOWLEDGED, "a");

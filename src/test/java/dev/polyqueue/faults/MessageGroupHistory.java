@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * The messages of one FIFO message group, and the rules for them (SQS contract, sections 5.9 and 5.10). A receive
  * returns messages from the head of the message group, so every earlier message is deleted or comes first in the same
- * response.
+ * response. In OCI, it also waits for the later messages that are in flight (OCI contract, section 3.8).
  */
 final class MessageGroupHistory {
 
@@ -41,7 +41,8 @@ final class MessageGroupHistory {
     }
 
     Stream<Violation> violations() {
-        return Stream.of(duplicates(), wrongSequenceNumbers(), overtakings()).flatMap(List::stream);
+        return Stream.of(duplicates(), wrongSequenceNumbers(), overtakings(), deliveriesWhileBusy())
+                .flatMap(List::stream);
     }
 
     private List<Violation> duplicates() {
@@ -97,6 +98,30 @@ final class MessageGroupHistory {
         return violations;
     }
 
+    /** Looks only for holders of later messages, because {@link #overtakings} finds those of earlier ones. */
+    private List<Violation> deliveriesWhileBusy() {
+        List<Violation> violations = new ArrayList<>();
+        if (messages.get(0).queue().type() != QueueType.OCI_FIFO) {
+            return violations;
+        }
+        List<Delivery> ofEarlier = new ArrayList<>();
+        for (MessageHistory held : messages) {
+            long deletion = held.earliestDeletion();
+            for (Delivery holder : held.deliveries()) {
+                ofEarlier.stream()
+                        .filter(delivery -> holder.end() < delivery.start() && delivery.end() < deletion)
+                        .filter(delivery -> !held.mayBeReleased(holder, delivery.end()))
+                        .forEach(delivery -> violations.add(within(delivery, holder)));
+            }
+            ofEarlier.addAll(held.deliveries());
+        }
+        return violations;
+    }
+
+    private static Violation within(Delivery delivery, Delivery holder) {
+        return new Violation(Rule.ONE_HOLDER_OF_A_MESSAGE_GROUP, "[" + delivery + "] is within [" + holder + "]");
+    }
+
     private static Optional<Violation> overtaking(Delivery delivery, MessageHistory earlier, long earliestDeletion) {
         for (Delivery other : earlier.deliveries()) {
             if (other.request().id() == delivery.request().id()) {
@@ -111,8 +136,7 @@ final class MessageGroupHistory {
         return Optional.of(earlier.deliveries().stream()
                 .filter(holder -> holder.end() < delivery.end() && !earlier.mayBeReleased(holder, delivery.end()))
                 .findFirst()
-                .map(holder -> new Violation(
-                        Rule.ONE_HOLDER_OF_A_MESSAGE_GROUP, "[" + delivery + "] is within [" + holder + "]"))
+                .map(holder -> within(delivery, holder))
                 .orElseGet(() -> new Violation(Rule.FIFO_ORDER, "[" + delivery + "] has overtaken " + earlier)));
     }
 }

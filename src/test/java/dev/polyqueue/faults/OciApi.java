@@ -2,18 +2,24 @@ package dev.polyqueue.faults;
 
 import dev.polyqueue.faults.NoRetryHttp.Response;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import org.apache.hc.core5.http.ContentType;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One of the two consumer groups of an OCI queue. The primary one gets all messages, the other those with even numbers.
+ * An OCI FIFO queue, its dead letters, or one of a standard queue's two consumer groups. The primary group gets all
+ * messages, and the other gets those with even numbers.
+ *
+ * @param consumerGroupId null on a FIFO queue
  */
-record OciApi(Queue queue, String queueId, String consumerGroupId) implements QueueApi {
+record OciApi(Queue queue, String queueId, @Nullable String consumerGroupId) implements QueueApi {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Queue PRIMARY = new Queue("oci-primary", QueueType.OCI);
@@ -34,6 +40,24 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
         return List.of(new OciApi(PRIMARY, queueId, queueId), new OciApi(FILTERED, queueId, filteredId));
     }
 
+    /** @param deliveries after which a message becomes a dead letter; 0 for never */
+    static OciApi createFifo(NoRetryHttp http, Queue queue, int deliveries) throws IOException {
+        Map<String, ?> details = Map.of(
+                "displayName",
+                queue.name(),
+                "compartmentId",
+                "faults",
+                "queueType",
+                "FIFO",
+                "deadLetterQueueDeliveryCount",
+                deliveries);
+        return new OciApi(queue, create(http, "/queues", details), null);
+    }
+
+    OciApi deadLetters() {
+        return new OciApi(queue, queueId + "-dlq", consumerGroupId);
+    }
+
     private static String create(NoRetryHttp http, String path, Map<String, ?> details) throws IOException {
         Response accepted = call(http, "POST", path, details);
         accepted.success();
@@ -44,23 +68,38 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
 
     @Override
     public List<Queue> recipients(Message message) {
+        if (queue.type().isFifo()) {
+            return List.of(queue);
+        }
         return message.number() % 2 == 0 ? List.of(PRIMARY, FILTERED) : List.of(PRIMARY);
     }
 
     @Override
     public List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException {
         List<?> entries = messages.stream()
-                .map(message -> Map.of("content", message.body(), "metadata", metadata(message)))
+                .map(message -> Map.of(
+                        "content",
+                        message.body(),
+                        "messageDeduplicationId",
+                        message.name(),
+                        "metadata",
+                        metadata(message)))
                 .toList();
-        call(http, "POST", "/queues/" + queueId + "/messages", Map.of("messages", entries))
-                .success();
-        return Collections.nCopies(messages.size(), new Sent(Outcome.ACKNOWLEDGED, null));
+        return read(call(http, "POST", "/queues/" + queueId + "/messages", Map.of("messages", entries)))
+                .get("messages")
+                .valueStream()
+                .map(result -> new Sent(Outcome.ACKNOWLEDGED, sequenceNumber(result)))
+                .toList();
+    }
+
+    private @Nullable BigInteger sequenceNumber(JsonNode message) {
+        return queue.type().isFifo() ? message.get("sequenceNumber").bigIntegerValue() : null;
     }
 
     private static Map<String, ?> metadata(Message message) {
         return Map.of(
                 "channelId",
-                "channel-" + message.number() % CHANNELS,
+                Objects.requireNonNullElse(message.messageGroup(), "channel-" + message.number() % CHANNELS),
                 "customProperties",
                 Map.of("parity", Long.toString(message.number() % 2)));
     }
@@ -70,14 +109,22 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
             throws IOException {
         String parameters = "&limit=%d&timeoutInSeconds=%d&visibilityInSeconds=%d"
                 .formatted(maxMessages, wait.toSeconds(), visibilityTimeout.toSeconds());
-        return read(call(http, "GET", messages("") + parameters))
+        if (queue.type().isFifo() && !wait.isZero() && maxMessages % 2 == 1) { // not while the queues are drained
+            int channel = ThreadLocalRandom.current().nextInt(Producer.MESSAGE_GROUPS);
+            parameters += "&channelFilter=" + Producer.messageGroup(channel);
+        }
+        Response response = call(http, "GET", messages("") + parameters);
+        if (response.isError(409, "ChannelBusy")) {
+            return List.of();
+        }
+        return read(response)
                 .path("messages")
                 .valueStream()
                 .map(message -> new Received(
                         message.get("content").asString(),
                         message.get("receipt").asString(),
                         message.get("deliveryCount").asInt(),
-                        null))
+                        sequenceNumber(message)))
                 .toList();
     }
 
@@ -106,7 +153,8 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
     }
 
     private String messages(String subpath) {
-        return "/queues/" + queueId + "/messages" + subpath + "?consumerGroupId=" + consumerGroupId;
+        return "/queues/" + queueId + "/messages" + subpath + "?"
+                + (consumerGroupId == null ? "" : "consumerGroupId=" + consumerGroupId);
     }
 
     private static Outcome outcome(Response response) throws IOException {

@@ -8,15 +8,21 @@ enum QueueType {
     SQS_FIFO,
     /** Accepts a handle until the message is received again (OCI contract, section 3.5). */
     OCI,
+    /** Accepts the same handles as {@link #OCI} (OCI contract, section 3.8). */
+    OCI_FIFO,
     /** Accepts a handle until it expires or has changed the visibility (MNS contract, sections 3.8 and 3.10). */
     MNS;
+
+    boolean isFifo() {
+        return this == SQS_FIFO || this == OCI_FIFO;
+    }
 
     boolean acceptsOlderHandles() {
         return this == SQS_STANDARD;
     }
 
     boolean acceptsExpiredHandles() {
-        return this == SQS_STANDARD || this == OCI;
+        return this == SQS_STANDARD || this == OCI || this == OCI_FIFO;
     }
 
     /** Whether a change of visibility ends the handle that it was made with. */

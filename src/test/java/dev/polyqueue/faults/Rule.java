@@ -16,7 +16,10 @@ enum Rule {
     DELETED_FOR_GOOD,
     /** A message is not delivered within the visibility timeout that a receive or a change of visibility has set. */
     ONE_HOLDER_OF_A_MESSAGE,
-    /** A FIFO message is not delivered while another consumer holds an earlier one of its message group. */
+    /**
+     * A FIFO message is not delivered while another consumer holds an earlier one of its message group, or in OCI any
+     * one.
+     */
     ONE_HOLDER_OF_A_MESSAGE_GROUP,
     /**
      * Sequence numbers follow the order of sending, and a FIFO message is delivered only with or after the earlier

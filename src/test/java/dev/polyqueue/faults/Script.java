@@ -150,11 +150,11 @@ final class Script {
     }
 
     private @Nullable String messageGroup() {
-        return queue.type() == QueueType.SQS_FIFO ? "message-group" : null;
+        return queue.type().isFifo() ? "message-group" : null;
     }
 
     private @Nullable BigInteger sequenceNumber(String message) {
-        return queue.type() == QueueType.SQS_FIFO ? BigInteger.valueOf(message.charAt(0)) : null;
+        return queue.type().isFifo() ? BigInteger.valueOf(message.charAt(0)) : null;
     }
 
     private static long nanos(double seconds) {

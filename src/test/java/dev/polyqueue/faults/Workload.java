@@ -57,6 +57,7 @@ final class Workload implements AutoCloseable {
         QueueApi standard = SqsApi.create(http, new Queue("sqs", QueueType.SQS_STANDARD));
         QueueApi fifo = SqsApi.create(http, new Queue("sqs.fifo", QueueType.SQS_FIFO));
         List<OciApi> oci = OciApi.create(http);
+        QueueApi ociFifo = OciApi.createFifo(http, new Queue("oci-fifo", QueueType.OCI_FIFO), 0);
         QueueApi mns = MnsApi.create(http, new Queue("mns", QueueType.MNS));
         List<Queue> queues = List.of(new Queue("mns-topic-a", QueueType.MNS), new Queue("mns-topic-b", QueueType.MNS));
         List<MnsApi> subscribed = MnsApi.create(http, new MnsApi.Topic("topic", queues));
@@ -64,7 +65,7 @@ final class Workload implements AutoCloseable {
         List<SnsApi> snsFifo = SnsApi.create(http, QueueType.SQS_FIFO);
         List<List<? extends QueueApi>> destinations =
                 new ArrayList<>(List.of(oci, subscribed, sns, snsFifo, SnsApi.createFanOut(http)));
-        Stream.concat(Stream.of(standard, fifo, mns), deadLetterQueues(http).stream())
+        Stream.concat(Stream.of(standard, fifo, ociFifo, mns), deadLetterQueues(http).stream())
                 .forEach(api -> destinations.add(List.of(api)));
         for (Queue queue : RecordingFunction.QUEUES) {
             destinations.add(List.of(SqsApi.createMapped(http, queue)));
@@ -82,10 +83,12 @@ final class Workload implements AutoCloseable {
     private List<QueueApi> deadLetterQueues(NoRetryHttp http) throws IOException {
         SqsApi standard = SqsApi.create(http, new Queue("sqs-dead", QueueType.SQS_STANDARD, Queue.LARGEST_SEND));
         SqsApi fifo = SqsApi.create(http, new Queue("sqs-dead.fifo", QueueType.SQS_FIFO, Queue.LARGEST_SEND));
+        OciApi oci = OciApi.createFifo(http, new Queue("oci-fifo-dead", QueueType.OCI_FIFO, 60_000), 1);
         MnsApi mns = MnsApi.create(http, new Queue("mns-dead", QueueType.MNS, 60_000));
         return List.of(
                 new DeadLetterApi(standard.createSource(http), standard),
                 new DeadLetterApi(fifo.createSource(http), fifo),
+                new DeadLetterApi(oci, oci.deadLetters()),
                 new DeadLetterApi(mns.createSource(http), mns),
                 SnsApi.createRetried(http, endpoints));
     }

@@ -3,6 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HeldLock;
@@ -88,6 +89,22 @@ class CitusShardMoveIT {
 
         runDuringMove(name, () -> queue.delete(receipt));
         assertThat(queue.counts()).containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOciFifoChannelHasOneHolderAndItsMessageStaysDeleted(boolean filtered) {
+        FifoQueue queue = FifoQueue.create(
+                server.server(), FifoQueue.newAccount(), "'visibilityInSeconds':" + VISIBILITY_SECONDS);
+        String name = queue.id().substring(queue.id().lastIndexOf('.') + 1);
+        queue.put("a", "once");
+
+        FifoQueue.Received message =
+                duringMove(name, () -> filtered ? queue.get("a") : queue.get()).get(0);
+        queue.assertBusy("a");
+
+        runDuringMove(name, () -> queue.delete(message));
+        assertThat(queue.counts("")).containsOnly(0);
     }
 
     @Test

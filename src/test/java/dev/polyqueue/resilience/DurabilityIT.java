@@ -2,6 +2,7 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
+import tools.jackson.databind.JsonNode;
 
 /** What a response says is on disk before it is sent: a receive as well as a send. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process")
@@ -65,6 +67,9 @@ class DurabilityIT {
     void receivesSurviveKillingTheServer() {
         TestDatabase database = postgres.newDatabase();
         Map<SqsQueue, Message> held = new HashMap<>();
+        FifoQueue oci;
+        JsonNode accepted;
+        List<FifoQueue.Received> batch;
         try (TcpProxy network = TcpProxy.to(database);
                 ServerProcess server = ServerProcess.start(network.route(database));
                 SqsClient sqs = Clients.sqs(server.url())) {
@@ -73,14 +78,28 @@ class DurabilityIT {
                     .toList();
             queues.forEach(SqsQueue::receive); // a server that knows of consumers might keep messages ready for them
             queues.forEach(queue -> queue.send("held"));
+            oci = FifoQueue.create(
+                    server, "'visibilityInSeconds':3600", "'fifoConfig':{'deduplicationWindowSeconds':3600}");
+            accepted = oci.put("a", "1", "2", "3").get(0);
 
             queues.forEach(queue -> held.put(queue, queue.receiveOne()));
+            batch = oci.get(2);
+            oci.hide(batch.get(0), 0).ok();
             network.silenceAll();
             server.kill9();
         }
 
         try (Node successor = Node.start(database)) {
             held.forEach((queue, message) -> assertInFlight(queue.through(successor.sqs()), message));
+
+            FifoQueue fifo = oci.on(successor.server());
+            fifo.assertBusy("a");
+            assertThat(fifo.get()).isEmpty();
+            JsonNode repeated = fifo.put("a", "1").get(0);
+            assertThat(repeated.get("isDeduplicated").booleanValue()).isTrue();
+            assertThat(repeated.get("id")).isEqualTo(accepted.get("id"));
+            assertThat(fifo.delete(batch.get(1))).isEqualTo(204);
+            assertThat(FifoQueue.contents(fifo.get("a"))).containsExactly("1", "3");
         }
     }
 

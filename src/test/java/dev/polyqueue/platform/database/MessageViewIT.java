@@ -11,6 +11,7 @@ import com.oracle.bmc.queue.QueueClient;
 import com.oracle.bmc.queue.model.GetMessage;
 import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.Snippet;
 import dev.polyqueue.testing.TestServer;
@@ -118,6 +119,23 @@ class MessageViewIT {
                 "provider, queue, consumer_group, channel, state, body_bytes, body",
                 "OCI jobs primary eu in_flight 6 shared",
                 "OCI jobs audit eu visible 6 shared");
+    }
+
+    @Test
+    void ociFifoMessagesAreShownWithTheirChannelsAndOrder() {
+        FifoQueue fifo = FifoQueue.create(
+                TestServer.shared(),
+                account.tools.number,
+                "'visibilityInSeconds':600,'deadLetterQueueDeliveryCount':1");
+        fifo.put("eu", "dead", "taken", "waiting");
+        fifo.hide(fifo.get(1).get(0), 0).ok();
+        assertThat(fifo.get(1)).hasSize(1);
+
+        expect(
+                "provider, channel, message_group, rank() OVER (ORDER BY sequence), dead_letter_source, state, body",
+                "OCI eu eu 1 primary visible dead",
+                "OCI eu eu 2 null in_flight taken",
+                "OCI eu eu 3 null visible waiting");
     }
 
     @Test

@@ -3,10 +3,13 @@ package dev.polyqueue.platform.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.oci.conformance.FifoQueue;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,6 +78,38 @@ class QueueMetricsIT {
 
         eventually(1, "polyqueue_queue_messages", "queue=\"depth.fifo\"", "state=\"visible\"");
         eventually(1, "polyqueue_sent_messages_total", "queue=\"depth.fifo\"");
+    }
+
+    @Test
+    void metricsCoverOciFifoQueues() {
+        FifoQueue queue = FifoQueue.create(
+                server, FifoQueue.newAccount(), "'visibilityInSeconds':600,'deadLetterQueueDeliveryCount':1");
+        queue.put("a", "dead", "deleted", "held", "also held", "dead");
+        queue.put("b", "free");
+        List<FifoQueue.Received> batch = queue.get("a");
+        queue.put("a", "held", "behind");
+        queue.hide(batch.get(0), 0).ok();
+        queue.delete(batch.get(1));
+        assertThat(queue.deadLetters().get()).hasSize(1);
+        queue.assertBusy("a");
+
+        String label = "account=\"" + queue.account() + "\"";
+        eventually(2, "polyqueue_queue_messages", label, "state=\"visible\"");
+        eventually(2, "polyqueue_queue_messages", label, "state=\"in_flight\"");
+        eventually(1, "polyqueue_queue_messages", label, "state=\"dead_letter\"");
+        eventually(6, "polyqueue_sent_messages_total", label);
+        eventually(5, "polyqueue_received_messages_total", label);
+        eventually(1, "polyqueue_deleted_messages_total", label);
+        eventually(1, "polyqueue_dead_lettered_messages_total", label);
+        eventually(6, "oci_queue_messages_count_total", "resourceId=\"" + queue.id() + "\"", "direction=\"put\"");
+        eventually(1, "polyqueue_requests_seconds_count", "action=\"GetMessages\"", "outcome=\"client_error\"");
+        assertThat(server.bean(DepthCache.class)
+                        .snapshot(Duration.ZERO)
+                        .orElseThrow()
+                        .depths())
+                .filteredOn(depth -> depth.key().account().equals(queue.account()))
+                .extracting(Depth::blockedMessageGroups)
+                .containsExactly(1L);
     }
 
     @Test

@@ -18,7 +18,10 @@ class OciMetrics {
     }
 
     void countPut(OciQueue queue, List<SentMessage> sent) {
-        count(queue, "put", sent.size());
+        count(
+                queue,
+                "put",
+                sent.stream().filter(message -> !message.duplicate()).count());
         long dropped = sent.stream().filter(SentMessage::dropped).count();
         if (dropped > 0) {
             Counter.builder("oci_queue.dropped_messages_count")
@@ -35,7 +38,7 @@ class OciMetrics {
         }
     }
 
-    private void count(OciQueue queue, String direction, int messages) {
+    private void count(OciQueue queue, String direction, long messages) {
         Counter.builder("oci_queue.messages_count")
                 .description("messages sent and received, by direction")
                 .tag("resourceId", queue.id())

@@ -238,11 +238,11 @@ class MessageQueryRepository {
      * attributes (see {@link PackedAttributes}); the detour through hexadecimal turns them into an integer.
      */
     private static final String SUM_OF_SIZES = """
-            SELECT coalesce(sum(octet_length(body) + CASE WHEN attributes IS NULL THEN 0
-                     ELSE ('x' || encode(substring(attributes FROM 2 FOR 4), 'hex'))::bit(32)::int END), 0) AS bytes
+            coalesce(sum(octet_length(body) + CASE WHEN attributes IS NULL THEN 0
+              ELSE ('x' || encode(substring(attributes FROM 2 FOR 4), 'hex'))::bit(32)::int END), 0) AS bytes
             """;
 
-    private static final String SIZE = SUM_OF_SIZES + """
+    private static final String SIZE = "SELECT " + SUM_OF_SIZES + """
             FROM (
               SELECT coalesce(delivery.body, payload.body) AS body,
                      coalesce(delivery.attributes, payload.attributes) AS attributes
@@ -253,7 +253,7 @@ class MessageQueryRepository {
                 AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
             """;
 
-    private static final String SIZE_FIFO = SUM_OF_SIZES + """
+    private static final String SIZE_FIFO = "SELECT " + SUM_OF_SIZES + """
             FROM fifo_delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;

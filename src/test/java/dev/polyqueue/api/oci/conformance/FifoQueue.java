@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.conformance;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TestServer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,16 @@ public record FifoQueue(TestServer server, String account, RawOci http, String i
     }
 
     public static FifoQueue create(TestServer server, String account, String... fields) {
-        RawOci http = http(server, account);
+        return create(server, account, http(server, account), fields);
+    }
+
+    /** Creates a queue on a server in another process, for which {@link #server} is null. */
+    public static FifoQueue create(ServerProcess server, String... fields) {
+        String account = newAccount();
+        return create(null, account, http(server.url(), account), fields);
+    }
+
+    private static FifoQueue create(TestServer server, String account, RawOci http, String... fields) {
         String workRequest = http.post("/queues", creation("FIFO", fields)).accepted();
         String id = http.get("/workRequests/" + workRequest)
                 .at("/resources/0/identifier")
@@ -58,7 +68,11 @@ public record FifoQueue(TestServer server, String account, RawOci http, String i
     }
 
     static RawOci http(TestServer server, String account) {
-        return new RawOci(server.url(), Clients.caller(Tenancies.named(account)).getKeyId());
+        return http(server.url(), account);
+    }
+
+    private static RawOci http(String url, String account) {
+        return new RawOci(url, Clients.caller(Tenancies.named(account)).getKeyId());
     }
 
     static String creation(String type, String... fields) {

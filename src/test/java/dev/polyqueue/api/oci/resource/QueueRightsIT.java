@@ -1,6 +1,7 @@
 package dev.polyqueue.api.oci.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.auth.StringPrivateKeySupplier;
@@ -112,6 +113,36 @@ class QueueRightsIT {
     }
 
     @Test
+    void onlyAKeyThatMayUseAFifoQueueLearnsOfItsDuplicatesAndBusyChannels() {
+        String messages = fifoMessages("bills");
+        String get = messages + "?timeoutInSeconds=0&channelFilter=a";
+        put("owner", messages, "1").ok();
+        String receipt = send("owner", "GET", get, "").at("/messages/0/receipt").stringValue();
+
+        assertThat(put("owner", messages, "1").at("/messages/0/isDeduplicated").booleanValue())
+                .isTrue();
+        send("owner", "GET", get, "").refused(409, "ChannelBusy");
+        assertForbidden(put("team", messages, "1"));
+        assertForbidden(send("team", "GET", get, ""));
+        send("worker", "GET", get, "").refused(404, "NotAuthorizedOrNotFound");
+        assertThat(send("worker", "DELETE", messages + "/" + receipt, "").status())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void aFifoQueuesMessagesCountTowardAQuotaButItsDuplicatesDoNot() {
+        String messages = fifoMessages("small-orders");
+        for (String id : List.of("1", "1", "1", "2")) {
+            put("small", messages, id).ok();
+        }
+
+        Answer throttled = await().until(() -> put("small", messages, "2"), answer -> answer.status() != 200);
+
+        throttled.refused(429, "TooManyRequests");
+        assertThat(throttled.body()).contains("is limited to 2 stored messages, and its queues hold 2");
+    }
+
+    @Test
     void unsignedRequestsAreRefusedBeforeTheirUrlIsValidated() {
         RawOci http = new RawOci(server.url());
         for (String target : List.of("/nowhere", "/queues?id=%ff", "/queues/x/actions/purge")) {
@@ -125,7 +156,24 @@ class QueueRightsIT {
     }
 
     private static String create(String path, String name, String queueId) {
-        String work = send("owner", "POST", path, BODY.formatted(name, queueId)).accepted();
+        return create(path, BODY.formatted(name, queueId));
+    }
+
+    /** Creates a FIFO queue, and returns the path of its messages. */
+    private static String fifoMessages(String name) {
+        String details = """
+                {"displayName":"%s","compartmentId":"c","queueType":"FIFO","visibilityInSeconds":600}""";
+        return "/queues/" + create("/queues", details.formatted(name)) + "/messages";
+    }
+
+    private static Answer put(String user, String messages, String deduplicationId) {
+        String details = """
+                {"messages":[{"content":"x","messageDeduplicationId":"%s","metadata":{"channelId":"a"}}]}""";
+        return send(user, "POST", messages, details.formatted(deduplicationId));
+    }
+
+    private static String create(String path, String details) {
+        String work = send("owner", "POST", path, details).accepted();
         return send("owner", "GET", "/workRequests/" + work, "")
                 .at("/resources/0/identifier")
                 .stringValue();
