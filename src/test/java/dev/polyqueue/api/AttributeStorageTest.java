@@ -8,6 +8,8 @@ import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
 import dev.polyqueue.api.mns.topic.TopicAttributes;
 import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
 import dev.polyqueue.api.oci.queue.CapabilityDetails;
+import dev.polyqueue.api.oci.queue.FifoQueueConfig;
+import dev.polyqueue.api.oci.queue.QueueType;
 import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.api.oci.resource.QueueCapability;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -35,6 +38,9 @@ class AttributeStorageTest {
 
     private static final Map<String, String> OTHER = Map.of("other", "kept");
     private static final QueueDefinition QUEUE = new QueueDefinition(PlainQueue.SETTINGS, OTHER, Map.of());
+
+    /** An update may only repeat these, which {@code FifoSettingsIT} checks. */
+    private static final Set<Class<?>> FIXED = Set.of(QueueType.class, FifoQueueConfig.class);
 
     private static final Map<Class<?>, Object> SAMPLES = Map.of(
             Integer.class,
@@ -92,6 +98,9 @@ class AttributeStorageTest {
     private static <R extends Record, D> void check(
             Class<R> type, BiFunction<R, D, D> apply, D before, Function<D, Map<String, String>> attributes) {
         for (RecordComponent component : type.getRecordComponents()) {
+            if (FIXED.contains(component.getType())) {
+                continue;
+            }
             D after = apply.apply(requestWithOnly(component.getName(), type), before);
 
             assertThat(after).as("after setting %s", component.getName()).isNotEqualTo(before);
