@@ -16,7 +16,8 @@ const PRELOAD_FILE = require.resolve('./preload');
 
 const SERVICES = [
   {
-    hosts: /(^|\.)(sqs|sns|queue|lambda)(-fips)?\.(.+\.)?((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)|api\.aws)\.?$/i,
+    hosts:
+      /(^|\.)(sqs|sns|queue|lambda)(-fips)?\.(.+\.)?((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)|api\.aws)\.?$/i,
     fix: "Load the application after calling usePolyqueue, and configure it with the test's queue URLs",
   },
   {
