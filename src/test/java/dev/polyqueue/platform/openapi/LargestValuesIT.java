@@ -406,6 +406,6 @@ class LargestValuesIT {
                         answer -> answer.status() != 429
                                 && !(answer.status() == 403
                                         && answer.response().body().contains("Throttled"))
-                                && !answer.response().body().contains("Rate exceeded"));
+                                && !answer.response().body().contains("<Code>Throttling</Code>"));
     }
 }
