@@ -2037,7 +2037,7 @@ components:
       - message
     FifoQueueConfig:
       type: object
-      description: "The settings of a FIFO queue, which cannot be changed later (contract section 3.8). A standard queue ignores them at its creation, whatever their values."
+      description: "The settings of a FIFO queue, which cannot be changed later (contract section 3.8). A standard queue ignores them at its creation."
       properties:
         isContentBasedDedupEnabled:
           type: string
