@@ -25,6 +25,7 @@ metadata:
   name: polyqueue
 spec:
   replicas: 2
+  progressDeadlineSeconds: 780 # longer than the startup probe
   selector:
     matchLabels:
       app: polyqueue
@@ -79,7 +80,7 @@ spec:
               port: http
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 60
+            failureThreshold: 360 # 12 minutes: one for the database to respond, ten to migrate, and one to start
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness

@@ -7,11 +7,13 @@ import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,6 +43,18 @@ class KubernetesIT {
                     .as(path)
                     .isEqualTo(200);
         }
+    }
+
+    @Test
+    void theStartupProbeOutlastsAMigration() throws Exception {
+        JsonNode probe = deployment().at(CONTAINER + "/startupProbe");
+        long seconds = probe.get("periodSeconds").asLong()
+                * probe.get("failureThreshold").asLong();
+        Duration migration = (Duration) ReflectionTestUtils.getField(
+                Class.forName("dev.polyqueue.platform.database.SchemaMigration"), "TIMEOUT");
+
+        assertThat(Duration.ofSeconds(seconds)).isGreaterThan(migration);
+        assertThat(deployment().at("/spec/progressDeadlineSeconds").asLong()).isGreaterThan(seconds);
     }
 
     @Test

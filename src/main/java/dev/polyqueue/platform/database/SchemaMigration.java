@@ -45,6 +45,8 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
+    private static final String DEADLOCK = "40P01";
+    private static final int MAX_ATTEMPTS = 10;
     private static final int LOCK_KEY = 7_814_706;
 
     /** The errors for a table or other object whose name is taken. */
@@ -105,7 +107,18 @@ class SchemaMigration implements FlywayMigrationStrategy {
         HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariDataSource.class);
         try (Connection connection = (pool == null ? dataSource : pool).getConnection()) {
             boolean citus = CitusSetup.isInstalled(connection);
-            MigrationTransaction.run(connection, TIMEOUT, citus, transaction -> migrate(flyway, transaction, citus));
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    MigrationTransaction.run(connection, TIMEOUT, citus, joined -> migrate(flyway, joined, citus));
+                    break;
+                } catch (FlywayException failure) {
+                    // Running servers lock the tables in any order
+                    SQLException sql = Outage.sql(failure);
+                    if (sql == null || !DEADLOCK.equals(sql.getSQLState()) || attempt == MAX_ATTEMPTS) {
+                        throw failure;
+                    }
+                }
+            }
         } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
             throw new DatabaseSetupException(explain(e), e);
         }
@@ -154,7 +167,9 @@ class SchemaMigration implements FlywayMigrationStrategy {
         if (isNewerButCompatible(own, adapted, jdbc)) { // a newer server may have had the lock first
             return;
         }
-        if (!configuration.isBaselineOnMigrate() && flyway.info().applied().length == 0) {
+        if (flyway.info().applied().length > 0) {
+            Format1.adopt(jdbc, own.history());
+        } else if (!configuration.isBaselineOnMigrate()) {
             checkNoTables(jdbc, schema, configuration.getTable());
         }
         MigrateResult result = flyway.migrate();
@@ -251,13 +266,14 @@ class SchemaMigration implements FlywayMigrationStrategy {
     /** Says why the schema cannot be used and what to do. Flyway's messages are long and refer to its own commands. */
     private String explain(Exception failure) {
         if (failure instanceof FlywayValidateException) {
-            String cannotContinue = " created by an incompatible version of Polyqueue. Run that version instead, or ";
+            String cannotContinue =
+                    " created by a build of Polyqueue that is too old to migrate. Run that build instead, or ";
             return bundledData == null
                     ? "The tables in the database " + database + " were" + cannotContinue + "use an empty database."
                             + " If they belong to another application that uses Flyway, create a schema and add"
                             + " ?currentSchema=name to the URL."
                     : "The data in " + bundledData.toAbsolutePath() + " was" + cannotContinue
-                            + "delete that directory, which deletes all queues and messages.";
+                            + "set POLYQUEUE_DATA_DIR to an empty directory.";
         }
         SQLException sql = Outage.sql(failure);
         if (sql != null && INSUFFICIENT_PRIVILEGE.equals(sql.getSQLState())) {

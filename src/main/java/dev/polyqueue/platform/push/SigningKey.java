@@ -25,9 +25,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Signs pushed messages with a key that is shared by all servers on a database and survives restarts. */
 public final class SigningKey {
 
-    /** The name includes the key size, so that a shorter key stored by an earlier version is not used. */
-    private static final String SECRET = "push-key-" + Rsa.KEY_BITS;
-
+    private static final String SECRET = "push-key-2048";
     private static final String ALIAS = "push";
     private static final char[] NO_PASSWORD = {};
     private static final int SERIAL_BITS = 120;

@@ -124,27 +124,6 @@ class QueueFileExportIT {
     }
 
     @Test
-    void aStoredRedrivePolicyIsExportedWithoutUnknownMembersAndReplacedOnLoading() {
-        Sns sns = Sns.on(server, client.account);
-        String topic = sns.topic("events", Map.of());
-        String foreign = "arn:aws:sqs:" + Sns.REGION + ":111122223333:"; // a local queue is exported by its name
-        Map<String, String> valid = Sns.redrivingTo(foreign + "dead", false);
-        String subscription = sns.subscribe(topic, "sqs", foreign + "orders", valid);
-        client.sendJson(
-                "POST",
-                "/_polyqueue/topics/events/subscriptions/%s/confirmation?account=%s&region=%s"
-                        .formatted(Sns.nameOf(subscription), sns.account, Sns.REGION),
-                "");
-        sns.storeRedrivePolicy(subscription, Sns.queueRedrivePolicy(foreign + "dead"));
-
-        String file = client.request("GET", EXPORT + sns.account, Map.of()).body();
-
-        assertThat(file).contains(foreign + "dead").doesNotContain("maxReceiveCount");
-        load(sns.account, file);
-        assertThat(sns.subscriptionAttributes(subscription)).containsAllEntriesOf(valid);
-    }
-
-    @Test
     void ociQueuesKeepTheirConsumerGroupsAndGetDistinctNames() throws IOException {
         load(client.account, """
                 oci:

@@ -115,7 +115,7 @@ class SnsTopicsIT {
     }
 
     @Test
-    void aRedrivePolicyWithAnUnknownMemberIsRefusedUnlessItIsAlreadyStored() {
+    void aRedrivePolicyWithAnUnknownMemberIsRefused() {
         String queue = sns.queue();
         String policy = Sns.queueRedrivePolicy(queue + "-dead");
         String subscription = sns.subscribe(topic, "sqs", queue, Sns.redrivingTo(queue + "-dead", false));
@@ -127,10 +127,6 @@ class SnsTopicsIT {
             assertThat(refused.statusCode()).isEqualTo(400);
             assertThat(refused.body()).contains("Attribute maxReceiveCount is unknown");
         }
-
-        sns.storeRedrivePolicy(subscription, policy);
-        send("PATCH", path, "{\"RawMessageDelivery\": true}");
-        assertThat(sns.subscriptionAttributes(subscription)).containsEntry("RawMessageDelivery", "true");
     }
 
     private JsonNode latestEvent(String subscription) {

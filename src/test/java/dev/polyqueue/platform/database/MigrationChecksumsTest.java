@@ -11,38 +11,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
-import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
- * Flyway rejects a database if a migration has changed since it ran, so editing a released one would lock users out.
+ * Flyway rejects a database if a migration has changed since it ran, so editing one would lock users out.
  */
 class MigrationChecksumsTest {
 
-    /** The checksums of the released migrations, by file name. Nothing has been released yet. */
-    private static final Map<String, String> RELEASED = Map.of();
+    /** The checksums by file name. Main counts as released, so a migration gets its line when it is added. */
+    private static final Map<String, String> LANDED =
+            Map.ofEntries(Map.entry("V1__baseline.sql", "c2e64681"), Map.entry("V2__unify_formats.sql", "8fa966e9"));
 
-    /** A snapshot may have migrations that are not listed yet, but a release may not. */
     @Test
-    void releasedMigrationsAreListedAndNeverChange() throws IOException {
+    void migrationsAreListedAndNeverChange() throws IOException {
         Map<String, String> actual = new TreeMap<>();
         try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("db/migration"), "V*")) {
             for (Path script : scripts) {
                 actual.put(script.getFileName().toString(), checksum(script));
             }
         }
-        if (isSnapshot()) {
-            actual.keySet().retainAll(RELEASED.keySet());
-        }
 
         assertThat(actual)
-                .as("Never edit or delete a released migration. For a release, add the new ones to RELEASED")
-                .isEqualTo(RELEASED);
-    }
-
-    private static boolean isSnapshot() throws IOException {
-        return PropertiesLoaderUtils.loadAllProperties("application.properties")
-                .getProperty("spring.application.version")
-                .endsWith("-SNAPSHOT");
+                .as("Never edit or delete a migration that is on main. Add a new one, and list it in LANDED")
+                .isEqualTo(LANDED);
     }
 
     /** Ignores line endings, as Flyway does. */

@@ -106,7 +106,7 @@ class SchemaIT {
                 .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageStartingWith(
                         "The tables in the database " + target.jdbcUrl()
-                                + " were created by an incompatible version of Polyqueue. Run that version instead, or use an empty database.");
+                                + " were created by a build of Polyqueue that is too old to migrate. Run that build instead, or use an empty database.");
     }
 
     @Test
@@ -183,7 +183,7 @@ class SchemaIT {
         List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
 
         assertThatThrownBy(() -> TestServer.on(database))
-                .hasStackTraceContaining("Run that version instead, or use an empty database.");
+                .hasStackTraceContaining("Run that build instead, or use an empty database.");
 
         assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
         assertThat(database.jdbc().queryForList("TABLE first")).hasSize(1);
@@ -191,15 +191,15 @@ class SchemaIT {
     }
 
     @Test
-    void theRemedyForAnOldBundledDatabaseIsToDeleteItsDirectory() {
+    void theRemedyForAnOldBundledDatabaseDeletesNothing() {
         migrate("db/schema-test", target);
         Path directory = Path.of("polyqueue-data");
 
         assertThatThrownBy(() -> new SchemaMigration(target, directory)
                         .migrate(flyway("db/migration", target).load()))
-                .hasMessageStartingWith(
-                        "The data in " + directory.toAbsolutePath() + " was created by an incompatible version")
-                .hasMessageEndingWith("delete that directory, which deletes all queues and messages.");
+                .hasMessageStartingWith("The data in " + directory.toAbsolutePath()
+                        + " was created by a build of Polyqueue that is too old")
+                .hasMessageEndingWith("set POLYQUEUE_DATA_DIR to an empty directory.");
     }
 
     private static void migrate(String location, Database database) {
@@ -234,18 +234,18 @@ class SchemaIT {
 
     @Test
     void aNewerSchemaIsRefusedAndNothingChanges() {
-        migrateToVersion2("ALTER TABLE queue ADD COLUMN note text");
+        migrateToVersion1000("ALTER TABLE queue ADD COLUMN note text");
         List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
 
         assertThatThrownBy(() -> migrate("db/migration", target))
                 .isInstanceOf(DatabaseSetupException.class)
-                .hasMessageContaining("has schema version 2, but this server needs version 1");
+                .hasMessageContaining("has schema version 1000, but this server needs version ");
         assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
     }
 
     @Test
     void aNewerSchemaIsUsedOnlyIfItsMigrationAdmitsThisVersion() {
-        migrateToVersion2("INSERT INTO schema_compatibility VALUES ('2', '1')");
+        migrateToVersion1000("INSERT INTO schema_compatibility VALUES ('1000', '1')");
         JdbcTemplate jdbc = database.jdbc();
         jdbc.update("UPDATE flyway_schema_history SET checksum = 1 WHERE version IS NULL"); // a newer repeatable script
         List<Map<String, Object>> history = jdbc.queryForList("TABLE flyway_schema_history");
@@ -253,10 +253,10 @@ class SchemaIT {
         migrate("db/migration", target);
         assertThat(jdbc.queryForList("TABLE flyway_schema_history")).isEqualTo(history);
 
-        jdbc.update("UPDATE flyway_schema_history SET version = '10' WHERE version = '2'");
-        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 10");
-        jdbc.update("INSERT INTO schema_compatibility VALUES ('10', '2')");
-        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 10");
+        jdbc.update("UPDATE flyway_schema_history SET version = '10000' WHERE version = '1000'");
+        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 10000");
+        jdbc.update("INSERT INTO schema_compatibility VALUES ('10000', '1000')");
+        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 10000");
     }
 
     @Test
@@ -265,17 +265,17 @@ class SchemaIT {
                 .migrate(flyway("db/migration", target)
                         .locations(
                                 "db/migration",
-                                NextMigration.location("2", "ALTER TABLE queue DROP COLUMN tags"),
-                                NextMigration.location("3", "INSERT INTO schema_compatibility VALUES ('3', '1')"))
+                                NextMigration.location("1000", "ALTER TABLE queue DROP COLUMN tags"),
+                                NextMigration.location("1001", "INSERT INTO schema_compatibility VALUES ('1001', '1')"))
                         .load());
 
-        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 3");
+        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 1001");
     }
 
-    private void migrateToVersion2(String script) {
+    private void migrateToVersion1000(String script) {
         new SchemaMigration(target, null)
                 .migrate(flyway("db/migration", target)
-                        .locations("db/migration", NextMigration.location("2", script))
+                        .locations("db/migration", NextMigration.location("1000", script))
                         .load());
     }
 

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -30,10 +29,9 @@ class DeletedResourceFinder implements DeletionRecords {
     private static final Duration SHOWN_FOR = Duration.ofHours(24);
     private static final int MAX_DELETIONS = 1000;
 
-    /** Lenient, because another version of the server may have written the state. */
+    /** Its JSON is stored, so a change to the records in {@link Queue} needs a migration. */
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .changeDefaultVisibility(visibility -> visibility.withIsGetterVisibility(Visibility.NONE))
-            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build();
 
     private final OciWorkRequestService workRequests;

@@ -9,21 +9,9 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
-import java.io.ByteArrayOutputStream;
-import java.math.BigInteger;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
-import java.util.Date;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.ApplicationRunner;
 
 /** The key that signs pushes. */
 class PushKeyIT {
@@ -35,13 +23,9 @@ class PushKeyIT {
 
     @Test
     @Slow
-    void aNewServerGeneratesItsOwnKeyBeforeAnyRequestAndIgnoresAStoredOneOf1024Bits() throws Exception {
+    void aNewServerGeneratesItsOwnKeyBeforeAnyRequest() throws Exception {
         TestDatabase database = TestPostgres.newDatabase();
-        ApplicationRunner storeOldKey = arguments -> database.jdbc()
-                .update(
-                        "INSERT INTO cluster_secret (name, content) VALUES ('mns-push-key', ?)",
-                        keyOfEarlierVersions());
-        try (TestServer server = TestServer.with(ApplicationRunner.class, storeOldKey, database)) {
+        try (TestServer server = TestServer.on(database)) {
             await().until(() -> database.jdbc()
                     .queryForList("SELECT name FROM cluster_secret", String.class)
                     .contains("push-key-2048"));
@@ -70,22 +54,5 @@ class PushKeyIT {
             Post post = receiver.posts().get(0);
             assertThat(HttpPushIT.isSignedBy(certificate, post, post.target())).isTrue();
         }
-    }
-
-    private static byte[] keyOfEarlierVersions() throws Exception {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(1024);
-        KeyPair pair = generator.generateKeyPair();
-        X500Name name = new X500Name("CN=Polyqueue push");
-        Certificate certificate = new JcaX509CertificateConverter()
-                .getCertificate(new JcaX509v3CertificateBuilder(
-                                name, BigInteger.ONE, new Date(0), new Date(3_000_000_000_000L), name, pair.getPublic())
-                        .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate())));
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, new char[0]);
-        store.setKeyEntry("push", pair.getPrivate(), new char[0], new Certificate[] {certificate});
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        store.store(bytes, new char[0]);
-        return bytes.toByteArray();
     }
 }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -25,27 +24,21 @@ public final class MessageFilter {
 
     private final List<String> patterns;
     private final List<String> otherKeys;
-    private final @Nullable String defect;
 
-    private MessageFilter(List<String> patterns, Set<String> otherKeys, @Nullable String defect) {
+    private MessageFilter(List<String> patterns, Set<String> otherKeys) {
         this.patterns = List.copyOf(patterns);
         this.otherKeys = List.copyOf(otherKeys);
-        this.defect = defect;
     }
 
     /**
-     * @param patterns JSON texts, whose number and length the caller has limited. See {@link #defect} for invalid ones
+     * @param patterns JSON texts, whose number and length the caller has limited
+     * @throws InvalidPatternException if one is malformed or too complex
      */
     public static MessageFilter compile(List<String> patterns) {
         Set<String> keys = new TreeSet<>();
-        try {
-            patterns.forEach(
-                    text -> keys.addAll(EventPattern.of(text, EVENT_BRIDGE).members()));
-        } catch (InvalidPatternException invalid) {
-            return new MessageFilter(patterns, Set.of(), invalid.reason());
-        }
+        patterns.forEach(text -> keys.addAll(EventPattern.of(text, EVENT_BRIDGE).members()));
         keys.remove(BODY);
-        return new MessageFilter(patterns, keys, null);
+        return new MessageFilter(patterns, keys);
     }
 
     private static JsonNode read(String text) {
@@ -54,13 +47,6 @@ public final class MessageFilter {
         } catch (JacksonException e) {
             throw new InvalidPatternException("Filter is not valid JSON");
         }
-    }
-
-    /**
-     * Why a pattern is invalid; empty if all are valid. A stored one can be invalid if another version has accepted it.
-     */
-    public Optional<String> defect() {
-        return Optional.ofNullable(defect);
     }
 
     /** Whether there are no patterns, so that every message passes. */
@@ -74,7 +60,7 @@ public final class MessageFilter {
     }
 
     /**
-     * Whether one of the patterns matches a message. The filter must have no {@link #defect}.
+     * Whether one of the patterns matches a message.
      *
      * @param record its record in the event, a JSON object
      * @throws FilterDeadline.ExceededException if the time is up

@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.lambda.mapping;
 
 import dev.polyqueue.api.aws.TagRules;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
@@ -108,9 +109,11 @@ public final class MappingDefinitions {
         }
         List<String> patterns =
                 criteria.filters().stream().map(MappingDefinitions::pattern).toList();
-        MessageFilter.compile(patterns).defect().ifPresent(defect -> {
-            throw LambdaError.INVALID_PATTERN.exception(defect);
-        });
+        try {
+            MessageFilter.compile(patterns);
+        } catch (InvalidPatternException invalid) {
+            throw LambdaError.INVALID_PATTERN.exception(invalid.reason());
+        }
         return patterns;
     }
 

@@ -194,7 +194,6 @@ final class Poller {
             backoff.reset();
         }
         trigger = current;
-        filter.defect().ifPresent(defect -> reporter.mistake("will not poll until its filter is replaced: " + defect));
         if (!filter.otherKeys().isEmpty()) {
             reporter.mistake("has a filter on " + String.join(", ", filter.otherKeys())
                     + ", but AWS documents only the body key for SQS");
@@ -343,7 +342,7 @@ final class Poller {
 
     private void receive(@Nullable Queue queue) {
         boolean paused = backoff.isPaused();
-        boolean mayReceive = !denied && filter.defect().isEmpty() && !(paused && queue != null && queue.isFifo());
+        boolean mayReceive = !denied && !(paused && queue != null && queue.isFifo());
         wantedMessages = mayReceive && mayBeginBatch() ? batchSize() : 0;
         if (queue == null || wantedMessages == 0 || stopped || isPaused() || reader.isReceiving()) {
             return;

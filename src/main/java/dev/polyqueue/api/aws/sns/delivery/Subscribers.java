@@ -3,9 +3,6 @@ package dev.polyqueue.api.aws.sns.delivery;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
-import dev.polyqueue.api.aws.sns.InvalidAttributeException;
-import dev.polyqueue.api.aws.sns.SnsError;
-import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.filter.FilterInput;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
@@ -16,7 +13,6 @@ import dev.polyqueue.engine.topic.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Chooses the subscriptions that get a message (contract sections 3.3, 6.1). */
 public final class Subscribers {
@@ -38,13 +34,12 @@ public final class Subscribers {
      * all the messages, even if the topic's policies do not fit in the cache.
      *
      * @throws FilterDeadline.ExceededException if the time is up
-     * @throws dev.polyqueue.api.aws.error.AwsException if a stored policy is invalid
      */
     public static List<List<Subscription>> of(Topic topic, List<SnsMessage> messages, FilterDeadline deadline) {
         List<List<Subscription>> chosen = new ArrayList<>();
         messages.forEach(message -> chosen.add(new ArrayList<>()));
         for (Subscriber subscriber : CONFIRMED.get(topic)) {
-            FilterPolicy filter = filter(topic, subscriber);
+            FilterPolicy filter = subscriber.attributes().filter();
             for (int i = 0; i < messages.size(); i++) {
                 if (filter == null || filter.matches(messages.get(i).filterInput(subscriber.protocol()), deadline)) {
                     chosen.get(i).add(subscriber.subscription());
@@ -52,22 +47,6 @@ public final class Subscribers {
             }
         }
         return chosen;
-    }
-
-    /**
-     * Refuses the publish if a stored policy is invalid. Skipping the subscription would lose its messages, and
-     * ignoring the policy could show it messages that are meant for others.
-     */
-    private static @Nullable FilterPolicy filter(Topic topic, Subscriber subscriber) {
-        try {
-            return subscriber.attributes().filter();
-        } catch (InvalidAttributeException invalid) {
-            throw SnsError.invalidParameter("The subscription %s needs a new filter policy. %s"
-                    .formatted(
-                            SubscriptionArn.of(
-                                    topic.key(), subscriber.subscription().name()),
-                            invalid.reason()));
-        }
     }
 
     /**

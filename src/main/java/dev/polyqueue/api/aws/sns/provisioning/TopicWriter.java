@@ -4,7 +4,6 @@ import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicyScope;
-import dev.polyqueue.api.aws.sns.subscription.RedrivePolicy;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.api.aws.sns.topic.TopicDefinitions;
@@ -67,7 +66,7 @@ record TopicWriter(AwsSettings settings, TopicService topics) {
 
     private FileEntry write(Topic topic, Subscription subscription, Set<String> urls) {
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
-        Map<String, String> stored = RedrivePolicy.withoutExtraMembers(attributes.stored()); // so that it loads
+        Map<String, String> stored = attributes.stored();
         FileEntry entry = new FileEntry();
         String queue = localName(topic, topic.queueOf(subscription));
         if (queue != null) {

@@ -12,7 +12,6 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * The members of a subscription's redrive policy (contract section 3.2). Unlike a queue's policy, it has only a target.
- * A stored one can have other members, if an earlier version accepted it.
  */
 public final class RedrivePolicy {
 
@@ -34,7 +33,7 @@ public final class RedrivePolicy {
     }
 
     /** Removes the {@link #extraMembers}. A policy without any keeps its text. */
-    public static Map<String, String> withoutExtraMembers(Map<String, String> attributes) {
+    static Map<String, String> withoutExtraMembers(Map<String, String> attributes) {
         if (extraMembers(attributes).isEmpty()) {
             return attributes;
         }

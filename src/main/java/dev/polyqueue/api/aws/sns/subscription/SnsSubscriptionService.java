@@ -189,17 +189,12 @@ class SnsSubscriptionService {
         }
         if (existing.isPresent()
                 && !SubscriptionRules.agree(
-                        withoutExtraMembers(existing.get().definition()),
+                        existing.get().definition(),
                         wanted.definition(),
                         request.attributes().keySet())) {
             throw SnsError.SUBSCRIPTION_EXISTS.exception();
         }
         return existing;
-    }
-
-    /** No request can repeat the extra members of a stored redrive policy, so they must not count as a difference. */
-    private static Subscription.Definition withoutExtraMembers(Subscription.Definition stored) {
-        return stored.withAttributes(RedrivePolicy.withoutExtraMembers(stored.attributes()));
     }
 
     /**

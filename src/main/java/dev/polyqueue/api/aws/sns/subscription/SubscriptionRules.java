@@ -255,7 +255,6 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         };
     }
 
-    /** Applies only to a new policy, so that a stored one does not block changes to the other attributes. */
     private static String checkRedriveMembers(String policy) {
         List<String> unknown = RedrivePolicy.unknownMembers(JsonAttribute.parse(REDRIVE_POLICY, policy));
         if (!unknown.isEmpty()) {

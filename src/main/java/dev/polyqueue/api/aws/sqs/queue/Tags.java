@@ -20,25 +20,21 @@ public final class Tags {
      * @throws AwsException if they are not valid
      */
     public static void check(Map<String, String> tags, String queueName) {
-        check(tags, tags.size(), queueName);
-    }
-
-    private static void check(Map<String, String> added, int total, String queueName) {
-        if (total > TagRules.MAX_TAGS) {
+        if (tags.size() > TagRules.MAX_TAGS) {
             throw SqsError.TOO_MANY_TAGS.exception(queueName);
         }
-        TagRules.check(added, violation -> SqsError.INVALID_TAG.exception(violation.message()));
+        TagRules.check(tags, violation -> SqsError.INVALID_TAG.exception(violation.message()));
     }
 
     /**
-     * Adds tags to a queue's definition. Stored tags are only counted, because another version may have accepted them.
+     * Adds tags to a queue's definition.
      *
      * @throws AwsException if an added tag is invalid, or the queue would have too many
      */
     public static QueueDefinition added(QueueKey key, QueueDefinition definition, Map<String, String> added) {
         Map<String, String> tags = new HashMap<>(definition.tags());
         tags.putAll(added);
-        check(added, tags.size(), key.name());
+        check(tags, key.name());
         return definition.withTags(tags);
     }
 }

@@ -140,31 +140,6 @@ class BatchingIT {
     }
 
     @Test
-    @Contract(value = "4", evidence = Evidence.ASSUMED)
-    void aMappingWhoseStoredPatternIsTooComplexLeavesItsMessagesInTheQueue() {
-        queue.map(members -> members.enabled(false));
-        queue.send("kept");
-        queue.aws
-                .server
-                .database()
-                .jdbc()
-                .update(
-                        "UPDATE event_source_mapping SET filters = ARRAY[?::text] WHERE id = ?",
-                        "{\"body" + ".a".repeat(200) + "\":[1]}",
-                        queue.mapping());
-
-        queue.update(members -> members.enabled(true));
-
-        await().until(queue::warnings, warnings -> warnings.toString().contains("too complex"));
-        queue.awaitIdle();
-        assertThat(queue.visible()).isEqualTo(1);
-
-        queue.update(members -> members.filterCriteria(criteria -> criteria.filters(filters("{\"body\":[\"kept\"]}"))));
-        queue.awaitEmpty();
-        assertThat(queue.function.bodies()).containsExactly("kept");
-    }
-
-    @Test
     @Contract(
             value = {"4", "8.7"},
             evidence = Evidence.ASSUMED)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.filter.FilterDeadline;
+import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -141,14 +142,14 @@ class MessageFilterTest {
     void aPatternWithTooManyCombinationsIsRefusedBeforeTheyAreListed() {
         String pattern = members(100, "{\"$or\":[{\"a\":[1]},{\"b\":[1]}]}");
 
-        assertThat(MessageFilter.compile(List.of(pattern)).defect()).contains("Filter policy is too complex");
+        assertThatThrownBy(() -> MessageFilter.compile(List.of(pattern))).hasMessage("Filter policy is too complex");
     }
 
     @Test
     void aShortPatternWithTooManyDottedNamesIsRefused() {
         String pattern = members(20, "[1]").replace("k", ".".repeat(140));
 
-        assertThat(MessageFilter.compile(List.of(pattern)).defect()).contains("Filter policy is too complex");
+        assertThatThrownBy(() -> MessageFilter.compile(List.of(pattern))).hasMessage("Filter policy is too complex");
     }
 
     @Test
@@ -163,7 +164,7 @@ class MessageFilterTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "[]", "{}", "{\"body\":1}", "{\"body\":[]}", "{\"body\":[{\"near\":1}]}"})
     void aMalformedPatternIsRefused(String pattern) {
-        assertThat(MessageFilter.compile(List.of(pattern)).defect()).isPresent();
+        assertThatThrownBy(() -> MessageFilter.compile(List.of(pattern))).isInstanceOf(InvalidPatternException.class);
     }
 
     @Test

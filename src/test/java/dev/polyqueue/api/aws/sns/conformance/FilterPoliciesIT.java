@@ -131,31 +131,11 @@ class FilterPoliciesIT {
 
     @Test
     @Contract(value = "6.2", evidence = Evidence.ASSUMED)
-    void publishesAreRefusedUntilAnOverlyComplexStoredPolicyIsReplaced() {
+    void anOverlyComplexPolicyIsRefused() {
         String tooComplex = IntStream.range(0, 40)
                 .mapToObj(n -> "{\"" + n + ".a".repeat(149) + "\":[1]}")
                 .collect(joining(",", "{\"$or\":[", "]}"));
         assertThatThrownBy(() -> subscribe(queue, "MessageBody", tooComplex)).hasMessageContaining("too complex");
-        String arn = subscribe(queue, "MessageBody", "{\"a\":[0]}");
-        sns.server
-                .database()
-                .jdbc()
-                .update(
-                        "UPDATE subscription SET attributes = attributes || jsonb_build_object('FilterPolicy', ?::text)"
-                                + " WHERE name = ?",
-                        tooComplex,
-                        arn.substring(arn.lastIndexOf(':') + 1));
-        String unfiltered = sns.rawQueue(topic, Map.of()); // the server reads the topic again
-
-        Sns.assertInvalid(
-                "The subscription " + arn + " needs a new filter policy. FilterPolicy: Filter policy"
-                        + " is too complex",
-                () -> sns.publish(topic, "{\"a\":1}"));
-
-        sns.setOnSubscription(arn, "FilterPolicy", "{\"a\":[2]}");
-        sns.publish(topic, "{\"a\":2}");
-        assertThat(sns.bodies(queue)).containsExactly("{\"a\":2}");
-        assertThat(sns.bodies(unfiltered)).containsExactly("{\"a\":2}");
     }
 
     /** Event Ruler by itself would not finish. */

@@ -128,35 +128,11 @@ class LeniencyIT {
     }
 
     @Test
-    void aStoredRedrivePolicyWithAnUnknownMemberKeepsWorking() {
-        for (Sns sns : List.of(lenient, strict)) {
-            String topic = sns.topic();
-            String dead = sns.queue();
-            String missing = dead + "-missing";
-            String subscription = sns.subscribe(topic, "sqs", missing, Sns.redrivingTo(dead, false));
-            sns.storeRedrivePolicy(subscription, Sns.queueRedrivePolicy(dead));
-
-            sns.setOnSubscription(subscription, "RawMessageDelivery", "true");
-            sns.publish(topic, "Hello");
-
-            assertThat(sns.bodies(dead)).containsExactly("Hello");
-            assertThat(sns.subscribe(topic, "sqs", missing, Sns.redrivingTo(dead, true)))
-                    .isEqualTo(subscription);
-            assertInvalid(
-                    "Attributes Reason: Subscription already exists with different attributes",
-                    () -> sns.subscribe(topic, "sqs", missing, Sns.redrivingTo(dead + "-other", true)));
-            assertThat(sns.subscriptionAttributes(subscription)).containsEntry(REDRIVE, Sns.queueRedrivePolicy(dead));
-        }
-        assertThat(log.lines()).isEmpty();
-    }
-
-    @Test
-    void aLenientServerRepeatsTheSubscribeThatStoredAnUnknownMember() {
+    void aLenientServerRepeatsASubscribeWithAnUnknownMember() {
         String topic = lenient.topic();
         String queue = lenient.queue();
         String policy = Sns.queueRedrivePolicy(queue + "-dead");
         String subscription = lenient.subscribe(topic, "sqs", queue, Map.of(REDRIVE, policy));
-        lenient.storeRedrivePolicy(subscription, policy);
 
         assertThat(lenient.subscribe(topic, "sqs", queue, Map.of(REDRIVE, policy)))
                 .isEqualTo(subscription);

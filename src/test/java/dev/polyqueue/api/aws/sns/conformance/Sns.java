@@ -3,11 +3,7 @@ package dev.polyqueue.api.aws.sns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.polyqueue.api.aws.sns.TopicArn;
-import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
@@ -15,7 +11,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -161,20 +156,6 @@ public final class Sns {
     public void setOnSubscription(String subscription, String name, @Nullable String value) {
         client.setSubscriptionAttributes(request ->
                 request.subscriptionArn(subscription).attributeName(name).attributeValue(value));
-    }
-
-    /** Replaces the text of a subscription's redrive policy without checking it, as an earlier version did. */
-    public void storeRedrivePolicy(String subscription, String policy) {
-        String topic = subscription.substring(0, subscription.lastIndexOf(':'));
-        Optional<?> edited = server.bean(TopicService.class)
-                .edit(new TopicArn(REGION, account, nameOf(topic)).key(), locked -> {
-                    Subscription stored =
-                            locked.topic().subscription(nameOf(subscription)).orElseThrow();
-                    SubscriptionAttributes changed =
-                            SubscriptionAttributes.of(stored).with("RedrivePolicy", policy);
-                    return locked.change(stored, stored.definition().withAttributes(changed.stored()));
-                });
-        assertThat(edited).isPresent();
     }
 
     public static MessageAttributeValue attribute(@Nullable String type, String value) {

@@ -84,8 +84,7 @@ public record SubscriptionAttributes(Map<String, String> stored) {
     /**
      * The compiled filter policy, usually from a cache; null if the subscription gets every message.
      *
-     * @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if the policy is invalid. A stored one can be, if
-     *     another version has accepted it
+     * @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if the policy is invalid
      */
     public @Nullable FilterPolicy filter() {
         String text = stored.get(FILTER_POLICY);
