@@ -67,6 +67,10 @@ class YamlMistakesTest {
             sqs: {queues: orders}         | q.yaml:1:15: queues must be a list, not "orders"
             sqs: {queues: [orders]}       | q.yaml:1:16: an SQS queue must be a mapping, not "orders"
             sqs: &a {queues: [*a]}        | q.yaml:1:6: this alias refers to itself
+            sqs: &a {<<: *a}              | q.yaml:1:6: this alias refers to itself
+            sqs: &a {<<: [{}, *a]}        | q.yaml:1:6: this alias refers to itself
+            sqs: &a {queues: [{<<: *a}]}  | q.yaml:1:6: this alias refers to itself
+            sqs: {<<: &a [{<<: *a}]}      | q.yaml:1:11: this alias refers to itself
             %TAG !e! !a\\n---\\nsqs: {}    | q.yaml: %TAG directives are not supported
             sqs: {[a]: b}                 | q.yaml:1:7: a key must be a single value
             """)
@@ -97,6 +101,17 @@ class YamlMistakesTest {
                         "one.yaml:4:14: the name \"a b\" must consist of at most 80 letters, digits, hyphens and underscores",
                         "two.yaml:3:37: The value of PollingWaitSeconds should between 0 and 30 seconds",
                         "two.yaml:6:7: the queue a in this account and region is already declared at one.yaml:3:7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sqs: {queues: [&a {name: a, DelaySeconds: 1}, {<<: *a, name: b}]}",
+                "sqs: &a {queues: [{name: &a a, tags: {name: *a}}]}",
+                "sqs: &a {queues: [&a {name: a}, {<<: *a, name: b}]}"
+            })
+    void anAliasMayReferToAnyCompleteValue(String text) {
+        assertThat(QueueFileFixture.mistakes(file(text))).isEmpty();
     }
 
     @Test

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -76,11 +76,8 @@ public final class YamlFile {
     private final Problems problems;
     private final boolean secret;
 
-    /**
-     * The converted values by YAML node, for aliases to reuse. An empty entry marks a conversion in progress, which
-     * detects cycles.
-     */
-    private final Map<Node, Optional<Converted>> converted = new IdentityHashMap<>();
+    /** The converted values by YAML node, for aliases to reuse. */
+    private final Map<Node, Converted> converted = new IdentityHashMap<>();
 
     /** The total size of the values converted so far. {@code repeated} is the part that comes from aliases. */
     private long size;
@@ -174,8 +171,8 @@ public final class YamlFile {
                 .setAllowNonScalarKeys(true)
                 .build();
         try {
-            Value document = new Compose(settings)
-                    .composeString(withoutTabs(text))
+            Value document = new Composer(settings, new AcyclicParser(settings, withoutTabs(text)))
+                    .getSingleNode()
                     .map(this::value)
                     .orElse(null);
             if (document != null && document.at("Resources") == null) { // CloudFormation lets the last one win
@@ -185,6 +182,8 @@ public final class YamlFile {
                 return document;
             }
             problems.add(Location.of(name), "the aliases in the file expand to too much data");
+        } catch (AcyclicParser.CycleException cycle) {
+            problems.add(location(cycle.getProblemMark()), cycle.getProblem());
         } catch (MarkedYamlEngineException broken) {
             Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
             problems.add(location(mark), "not valid YAML: " + reason(broken));
@@ -221,15 +220,14 @@ public final class YamlFile {
     }
 
     private Value value(Node node) {
-        Optional<Converted> known = converted.get(node);
+        Converted known = converted.get(node);
         if (known != null) {
-            return known.map(this::repeat).orElseGet(() -> reportCycle(node));
+            return repeat(known);
         }
-        converted.put(node, Optional.empty());
         long before = size;
         size += VALUE_SIZE;
         Value value = withLocalTag(node, convert(node));
-        converted.put(node, Optional.of(new Converted(value, size - before)));
+        converted.put(node, new Converted(value, size - before));
         return value;
     }
 
@@ -247,12 +245,6 @@ public final class YamlFile {
         size += anchor.size;
         repeated += anchor.size;
         return anchor.value;
-    }
-
-    private Value reportCycle(Node node) {
-        Location location = location(node.getStartMark());
-        problems.add(location, "this alias refers to itself");
-        return new Value.Scalar(location, "", Type.NOTHING);
     }
 
     private Value convert(Node node) {
