@@ -9,7 +9,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import java.nio.charset.StandardCharsets;
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -48,10 +49,10 @@ class MessageImportService {
 
     /**
      * @param group see {@link MessageSender#send}
-     * @param file one JSON message per line, in UTF-8
+     * @param file one JSON message per line
      */
     Imported importFile(Queue queue, @Nullable String group, byte[] file) {
-        String[] lines = new String(file, StandardCharsets.UTF_8).split("\r?\n", MAX_LINES + 1);
+        String[] lines = text(file).split("\r?\n", MAX_LINES + 1);
         if (lines.length > MAX_LINES && !lines[MAX_LINES].isBlank()) {
             throw new InvalidRequestException(
                     "A request can contain at most " + MAX_LINES + " lines. Send the file in parts");
@@ -61,6 +62,14 @@ class MessageImportService {
         }
         Import running = new Import(queue, group);
         return running.send(running.validLines(lines));
+    }
+
+    private static String text(byte[] file) {
+        try {
+            return TextFile.decode(file);
+        } catch (NotUnicodeException unreadable) {
+            throw new InvalidRequestException(String.valueOf(unreadable.getMessage()));
+        }
     }
 
     private OutgoingMessage parse(String line) {

@@ -1,0 +1,37 @@
+package dev.polyqueue.platform.text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
+
+/** Decodes the text files that users give us. */
+public final class TextFile {
+
+    private TextFile() {}
+
+    /**
+     * Decodes UTF-8, or the Unicode encoding that a byte order mark names. The mark is not part of the text.
+     *
+     * @throws NotUnicodeException if the bytes are not valid in that encoding
+     */
+    public static String decode(byte[] bytes) throws NotUnicodeException {
+        StringWriter text = new StringWriter(bytes.length);
+        // Despite its name, this reader knows nothing about YAML
+        try (Reader reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
+            reader.transferTo(text);
+        } catch (IOException malformed) {
+            throw new NotUnicodeException(malformed);
+        }
+        return text.toString();
+    }
+
+    /** Its message is a sentence for the file's author. */
+    public static final class NotUnicodeException extends IOException {
+
+        NotUnicodeException(IOException cause) {
+            super("The file is not valid UTF-8 or UTF-16. If it is in Windows-1252, save it as UTF-8", cause);
+        }
+    }
+}
