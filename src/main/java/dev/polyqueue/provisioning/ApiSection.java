@@ -8,9 +8,11 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.yaml.Located;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.TemplateConverter.QueueRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,16 @@ public interface ApiSection {
 
     /** The declarations for one API in all queue files. */
     interface Declarations {
+
+        /** Whether a queue is declared here, and not as another application's. Only SQS tells. */
+        default boolean owns(QueueKey queue) {
+            return false;
+        }
+
+        /** The same declarations, once all sections are read and it is known which queues they {@link #owns own}. */
+        default Declarations withOwnQueues(OwnQueues queues) {
+            return this;
+        }
 
         /** Checks the declarations against the existing objects, without changing anything. */
         void check(EngineServices engine, Problems problems);
@@ -100,6 +112,14 @@ public interface ApiSection {
          */
         void apply(EngineServices engine, Reconciler reconciler, Problems problems);
     }
+
+    /**
+     * What the files that are applied together say about the queues that they subscribe.
+     *
+     * @param isDeclared whether any of them {@linkplain Declarations#owns owns} a queue
+     * @param checkedRoutes where a template subscribes its own queue, and tells what the queue's policy is
+     */
+    record OwnQueues(Predicate<QueueKey> isDeclared, Set<QueueRoute> checkedRoutes) {}
 
     /** An object that a file declares, such as a queue. */
     interface Declared extends Located {

@@ -13,6 +13,7 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSection.OwnQueues;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -181,7 +182,13 @@ public final class DeclaredQueues {
                 declared.add(api.read(parts, environment, accounts, problems));
             }
         }
-        return new Contents(declared, converted);
+        OwnQueues own = new OwnQueues(
+                queue -> declared.stream().anyMatch(each -> each.owns(queue)),
+                converted.stream()
+                        .flatMap(file -> file.checkedRoutes().stream())
+                        .collect(Collectors.toSet()));
+        return new Contents(
+                declared.stream().map(each -> each.withOwnQueues(own)).toList(), converted);
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.core.env.Environment;
 
 /** Turns the templates that a team deploys into queue files. */
@@ -22,16 +24,25 @@ public interface TemplateConverter {
             AccountMapping accounts,
             Problems problems);
 
+    /** A subscription, identified by where it is declared, and the name of its queue or dead-letter queue. */
+    record QueueRoute(Location subscription, String queue) {}
+
     /**
      * A queue file, and what else the template had to say.
      *
+     * @param checkedRoutes those whose queue has a known policy, or is known to have none
      * @param summary one line that says what was loaded and what was skipped; empty if the file was no template
      * @param warnings one line each, starting with the location
      */
-    record Converted(Value queueFile, List<TemplateResource> resources, String summary, List<String> warnings) {
+    record Converted(
+            Value queueFile,
+            List<TemplateResource> resources,
+            Set<QueueRoute> checkedRoutes,
+            String summary,
+            List<String> warnings) {
 
         public static Converted unchanged(Value queueFile) {
-            return new Converted(queueFile, List.of(), "", List.of());
+            return new Converted(queueFile, List.of(), Set.of(), "", List.of());
         }
 
         public boolean isTemplate() {

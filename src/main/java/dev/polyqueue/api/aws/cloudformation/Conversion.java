@@ -42,8 +42,8 @@ record Conversion(Application application, Exports exports, Findings findings) {
         List<Resource> mappings = application.ofType(Resource.MAPPING);
         parts.addAll(findings.reportEach(mappings, mapping -> functions.trigger(mapping, taken)));
         Set<Key> created = parts.stream().map(Part::key).collect(Collectors.toSet());
-        parts.addAll(findings.reportEach(templates, new Policies(created, findings)::read));
-        Value queueFile = new QueueFileWriter(translation, findings).write(file, parts);
+        KnownPolicies known = new KnownPolicies(parts);
+        parts.addAll(findings.reportEach(templates, new Policies(created, known, findings)::read));
         List<TemplateResource> resources = new ArrayList<>();
         UnaryOperator<String> translate = translation.ofVariables(parts);
         deployed.forEach(function -> resources.add(Functions.toResource(function, translate)));
@@ -58,14 +58,18 @@ record Conversion(Application application, Exports exports, Findings findings) {
                 loaded.add(resource);
             }
         }
+        if (templates.stream().anyMatch(template -> InvokePermissions.isOpaque(template, loaded))) {
+            known.doubtAll();
+        }
+        Value queueFile = new QueueFileWriter(translation, findings).write(file, parts);
         new InvokePermissions(application, exports, functions.byName()).warn(parts, loaded, findings);
         warnOfUnknownKeys(file, givenKeys);
         for (Resource macro : application.ofType(Resource.MACRO)) {
             findings.warn(macro.location(), "skipping " + macro.id() + ", which has no plain Type");
         }
         templates.forEach(template -> new SourceScanner(template, created).warn(findings));
-        return new Converted(
-                queueFile, resources, summary(file, contents(created, parts), loaded), findings.warnings());
+        String summary = summary(file, contents(created, parts), loaded);
+        return new Converted(queueFile, resources, known.routes(parts), summary, findings.warnings());
     }
 
     private void warnOfUnknownKeys(Location file, Set<String> givenKeys) {

@@ -79,7 +79,7 @@ final class InvokePermissions {
     }
 
     /** Whether a template may grant a permission in a way that cannot be read. */
-    private static boolean isOpaque(Template template, Set<Resource> loaded) {
+    static boolean isOpaque(Template template, Set<Resource> loaded) {
         return template.at("Fn::Transform") != null
                 || Value.oneOrMore(template.at("Transform")).stream()
                         .anyMatch(name -> !Value.text(name).startsWith("AWS::"))
@@ -145,7 +145,7 @@ final class InvokePermissions {
     }
 
     /** @param end a connector's source or destination, which has either a logical ID, or a type and an ARN */
-    private static boolean mayHaveType(Resource connector, Value end, String... types) {
+    static boolean mayHaveType(Resource connector, Value end, String... types) {
         Resource declared = connector.template().resource(Value.text(end.at("Id")));
         String type = declared != null ? declared.type() : Value.text(end.at("Type"));
         return type.isEmpty() || List.of(types).contains(type);

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.cloudformation.Part.Key;
@@ -14,10 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the access policies of the queues and topics that are created. */
-record Policies(Set<Key> created, Findings findings) {
+/** Reads the access policies of the queues and topics that are created, and notes those that stay unknown. */
+record Policies(Set<Key> created, KnownPolicies known, Findings findings) {
+
+    private static final Pattern MAY_NAME_SNS = Pattern.compile("sns\\.|\\*");
 
     /** A queue or topic, and its policy. Either may fail to resolve. */
     private record Target(Supplier<String> name, Supplier<Value> document) {}
@@ -26,6 +31,9 @@ record Policies(Set<Key> created, Findings findings) {
         List<Policy> all = new ArrayList<>();
         for (Resource connector : template.ofType(SamTransform.CONNECTOR)) {
             all.addAll(read(connector, Kind.QUEUE, () -> destinations(template, connector)));
+            if (mayConnectUnreadably(template, connector)) {
+                known.doubtAll();
+            }
         }
         for (Resource policy : template.ofType(Resource.QUEUE_POLICY, "AWS::SQS::QueueInlinePolicy")) {
             all.addAll(read(policy, Kind.QUEUE, () -> targets(policy, "Queue", "Queues")));
@@ -40,7 +48,7 @@ record Policies(Set<Key> created, Findings findings) {
     private List<Policy> read(Resource policy, Kind kind, Supplier<List<Target>> targets) {
         String what = "the policy " + policy.id();
         List<Policy> policies = new ArrayList<>();
-        Optional<List<Target>> found = findings.reportOrSkip(what, () -> policy.exists() ? targets.get() : null);
+        Optional<List<Target>> found = findings.reportOrSkip(what, () -> policy.exists() ? targets.get() : List.of());
         for (Target target : found.orElse(List.of())) {
             Optional<Key> key = findings.reportOrSkip(what, target.name()).map(name -> new Key(kind, name));
             Optional<Policy> read = key.flatMap(it -> findings.reportOrSkip(what, () -> resolve(policy, it, target)));
@@ -49,7 +57,33 @@ record Policies(Set<Key> created, Findings findings) {
                 break;
             }
         }
+        if (kind == Kind.QUEUE
+                && (found.isEmpty() || policies.size() < found.get().size())) {
+            known.doubtAll();
+        }
+        policies.stream().filter(Policies::isUnclear).map(Policy::key).forEach(known::doubt);
         return policies;
+    }
+
+    /** Only a deployment knows its organization, and the generated names that begin with the stack's name. */
+    private static boolean isUnclear(Policy policy) {
+        Value document = policy.document();
+        String namePattern = Pattern.quote(policy.source().template().stackName()) + "[\\w-]{0,256}+\\*";
+        return document == null
+                || Pattern.compile("(?i:aws:SourceOrg)|:" + namePattern)
+                        .matcher(String.valueOf(document.plain()))
+                        .find();
+    }
+
+    /** Whether a connector may lead from a topic to a queue, and has an end that no logical ID names. */
+    private static boolean mayConnectUnreadably(Template template, Resource connector) {
+        Value source = connector.at("Properties", "Source");
+        return source != null
+                && InvokePermissions.mayHaveType(connector, source, Resource.TOPIC)
+                && Value.oneOrMore(connector.at("Properties", "Destination")).stream()
+                        .filter(destination -> InvokePermissions.mayHaveType(connector, destination, Resource.QUEUE))
+                        .flatMap(destination -> Stream.of(source, destination))
+                        .anyMatch(end -> template.resource(Value.text(end.at("Id"))) == null);
     }
 
     /** A connector from a topic to a queue gives the queue a policy. */
@@ -90,21 +124,34 @@ record Policies(Set<Key> created, Findings findings) {
     private Policy resolve(Resource policy, Key key, Target target) {
         Resolver resolver = policy.resolver(Mode.STAND_INS);
         Value document = resolver.evaluate(target.document().get());
-        return new Policy(key, policy, created.contains(key) && document != null ? resolve(resolver, document) : null);
+        return new Policy(
+                key, policy, created.contains(key) && document != null ? resolve(resolver, key, document) : null);
     }
 
     /** Leaves out a statement with a missing value only if it allows something, so that access is never widened. */
-    private @Nullable Value resolve(Resolver resolver, Value document) {
+    private @Nullable Value resolve(Resolver resolver, Key key, Value document) {
         if (!(resolver.evaluate(document.at("Statement")) instanceof Value.Items statements)) {
             return resolver.resolve(document);
         }
-        List<Value> kept = statements.values().stream()
-                .filter(each -> !Value.text(each.at("Effect")).equals("Allow")
-                        || findings.reportOrSkip("a policy statement", () -> resolver.resolve(each))
-                                .isPresent())
-                .toList();
+        List<Value> kept = new ArrayList<>();
+        for (Value each : statements.values()) {
+            if (!Value.text(each.at("Effect")).equals("Allow")
+                    || findings.reportOrSkip("a policy statement", () -> resolver.resolve(each))
+                            .isPresent()) {
+                kept.add(each);
+            } else if (mayApplyToTopics(resolver, each)) {
+                known.doubt(key);
+            }
+        }
         Map<String, Object> members = new LinkedHashMap<>(Value.members(document));
         members.put("Statement", kept);
         return kept.isEmpty() ? null : resolver.resolve(Value.of(document.location(), members));
+    }
+
+    private static boolean mayApplyToTopics(Resolver resolver, Value statement) {
+        return attempt(() -> resolver.resolve(statement.at("Principal")))
+                .map(principal ->
+                        MAY_NAME_SNS.matcher(String.valueOf(principal.plain())).find())
+                .orElse(true);
     }
 }

@@ -71,13 +71,18 @@ record QueueFileWriter(Translation translation, Findings findings) {
     private Map<Key, Set<String>> topicsByQueue(List<Part> parts) {
         Map<Key, Set<String>> found = new HashMap<>();
         for (Part.Child each : Part.only(Part.Child.class, parts).toList()) {
-            Stream.of(each.entry().at("Endpoint"), each.entry().at("RedrivePolicy", "deadLetterTargetArn"))
-                    .flatMap(address -> Arn.parse(Value.text(address)).stream())
-                    .filter(arn -> arn.service().equals("sqs"))
+            queuesOf(each.entry())
                     .map(arn -> found.computeIfAbsent(new Key(Kind.QUEUE, arn.resource()), first -> new TreeSet<>()))
                     .forEach(arns -> arns.add(translation.arn("sns", each.key().name())));
         }
         return found;
+    }
+
+    /** A subscription's queue and dead-letter queue, as far as it has them. */
+    static Stream<Arn> queuesOf(Value subscription) {
+        return Stream.of(subscription.at("Endpoint"), subscription.at("RedrivePolicy", "deadLetterTargetArn"))
+                .flatMap(address -> Arn.parse(Value.text(address)).stream())
+                .filter(arn -> arn.service().equals("sqs"));
     }
 
     private Value entry(Key key, Value settings, List<Part> own) {

@@ -34,6 +34,9 @@ public final class ResourcePolicy {
             .build(json -> new ResourcePolicy(Json.read(json)));
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
 
+    /** The region in a service principal such as {@code sns.eu-south-2.amazonaws.com}. */
+    private static final Pattern SERVICE_REGION = Pattern.compile("\\.[a-z]++(-[a-z]++){1,3}-[0-9]++\\.");
+
     private static final Pattern OPERATOR = Pattern.compile(
             "(ForAllValues:|ForAnyValue:)?(String(Not)?(Equals|EqualsIgnoreCase|Like)|Arn(Not)?(Equals|Like)"
                     + "|(Numeric|Date)((Not)?Equals|(Less|Greater)Than(Equals)?)|(Not)?IpAddress|Bool|BinaryEquals|Null)"
@@ -122,8 +125,7 @@ public final class ResourcePolicy {
         Map<?, ?> kinds = principals instanceof Map<?, ?> byKind ? byKind : Collections.singletonMap("AWS", principals);
         boolean named = texts(kinds.get("AWS")).stream().anyMatch(principal -> isPrincipal(principal, request))
                 || request.isService()
-                        && texts(kinds.get("Service")).stream()
-                                .anyMatch(service -> service.equals("*") || service.equals(request.name()));
+                        && texts(kinds.get("Service")).stream().anyMatch(service -> isService(service, request));
         return named == statement.containsKey("Principal");
     }
 
@@ -133,6 +135,13 @@ public final class ResourcePolicy {
             return list.stream().map(String::valueOf).toList();
         }
         return values == null ? List.of() : List.of(String.valueOf(values));
+    }
+
+    /** Any region counts, because a template's resources are moved to the server's region. */
+    private static boolean isService(String principal, Requester request) {
+        return principal.equals("*")
+                || principal.equals(request.name())
+                || SERVICE_REGION.matcher(principal).replaceFirst(".").equals(request.name());
     }
 
     private static boolean isPrincipal(String principal, Requester request) {

@@ -15,8 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     {@code polyqueue.aws.public-base-url}. The container images derive it from {@code LOCALSTACK_HOST}
  * @param certificateBaseUrl the base URL for {@code SigningCertURL}, such as {@code https://sns.example}, for receivers
  *     that accept certificates only from certain hosts. Defaults to the base URL for other links
- * @param enforceQueuePolicies whether a topic can deliver to a queue only if the queue's policy allows it, as on AWS. A
- *     server with keys always enforces queue policies
+ * @param enforceQueuePolicies whether a topic can deliver to a queue only if the queue's policy allows it, as on AWS.
+ *     Otherwise, that depends on whether the server has keys, and on where the subscription was declared
  * @param filterTimeout the CPU time limit for evaluating a topic's filter policies in one Publish or PublishBatch
  *     request. A request that exceeds it fails with {@code Throttling} and publishes nothing
  */

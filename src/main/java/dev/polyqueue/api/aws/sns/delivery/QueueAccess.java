@@ -1,7 +1,12 @@
 package dev.polyqueue.api.aws.sns.delivery;
 
+import static dev.polyqueue.api.aws.sns.subscription.attribute.QueuePolicyMode.ENFORCED;
+import static dev.polyqueue.api.aws.sns.subscription.attribute.QueuePolicyMode.TRUSTED;
+
 import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.auth.SigningSecret;
+import dev.polyqueue.api.aws.policy.Decision;
 import dev.polyqueue.api.aws.policy.Requester;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.api.aws.sns.SnsSettings;
@@ -10,12 +15,13 @@ import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Push;
+import dev.polyqueue.engine.topic.Subscription.Definition;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.security.keys.KeyRing;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,54 +40,77 @@ class QueueAccess {
 
     private final KeyRing<?> keys;
     private final SnsSettings settings;
+    private final boolean lenient;
     private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
     QueueAccess(
-            @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys, SnsSettings settings, AccountWarningLog warnings) {
+            @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys,
+            SnsSettings settings,
+            AwsSettings aws,
+            AccountWarningLog warnings) {
         this.keys = keys;
         this.settings = settings;
+        this.lenient = aws.lenient();
         this.warnings = warnings;
     }
 
-    /**
-     * The reason why the queue's policy refuses the message; empty if it allows it, or if policies are not enforced.
-     */
+    /** The reason why the queue's policy refuses the message; empty if it allows it, or if it is not enforced. */
     Optional<String> refusal(Push push, Queue queue) {
-        if (keys.areRequired() || settings.enforceQueuePolicies()) {
-            return whyForbidden(push.topic(), queue).map(Supplier::get);
+        Topic topic = push.topic();
+        Decision decision = decide(topic, queue);
+        if (decision == Decision.ALLOW) {
+            return Optional.empty();
         }
-        Route route = new Route(push.subscription().id(), queue.id());
-        whyForbidden(push.topic(), queue)
-                .filter(reason -> logLimiter.tryAcquire(route))
-                .ifPresent(reason -> warn(push.topic(), reason.get()));
+        if (isRefused(decision, push.subscription().definition(), queue.key())) {
+            return Optional.of(reason(decision, topic, queue));
+        }
+        if (!keys.areRequired()
+                && logLimiter.tryAcquire(new Route(push.subscription().id(), queue.id()))) {
+            warn(topic, reason(decision, topic, queue));
+        }
         return Optional.empty();
+    }
+
+    /** @param decision anything but an Allow */
+    private boolean isRefused(Decision decision, Definition subscription, QueueKey queue) {
+        if (settings.enforceQueuePolicies()) {
+            return true;
+        }
+        return keys.areRequired()
+                ? decision == Decision.DENY || !TRUSTED.appliesTo(subscription, queue)
+                : !lenient && ENFORCED.appliesTo(subscription, queue);
     }
 
     private void warn(Topic topic, String reason) {
         String warning =
                 "AWS would not deliver messages from topic " + topic.key().name() + ": " + reason
-                        + ". Polyqueue delivers them unless keys are configured or polyqueue.sns.enforce-queue-policies is set";
+                        + ". Polyqueue delivers them unless polyqueue.sns.enforce-queue-policies is set";
         log.warn(warning);
         warnings.add(topic.account(), warning);
     }
 
-    /** The text is built on demand, because most pushes never need it. */
-    private static Optional<Supplier<String>> whyForbidden(Topic topic, Queue queue) {
-        String policy = queue.definition().attributes().get(QueueAttribute.POLICY.wireName());
-        String name = queue.key().name();
+    private static Decision decide(Topic topic, Queue queue) {
+        String policy = policyOf(queue);
         if (policy == null) {
-            return Optional.of(
-                    () -> "the queue " + name + " has no policy and needs one that allows " + needed(topic, queue));
+            return Decision.NONE;
         }
         Requester sns = Requester.service(
                 PRINCIPAL, "sqs:SendMessage", QueueArn.of(queue.key()).toString(), key -> conditionKey(topic, key));
-        return switch (ResourcePolicy.of(policy).decide(sns)) {
-            case ALLOW -> Optional.empty();
-            case DENY -> Optional.of(() -> "the policy on the queue " + name + " denies " + needed(topic, queue));
-            case NONE ->
-                Optional.of(() -> "the policy on the queue " + name + " does not allow " + needed(topic, queue));
-        };
+        return ResourcePolicy.of(policy).decide(sns);
+    }
+
+    private static @Nullable String policyOf(Queue queue) {
+        return queue.definition().attributes().get(QueueAttribute.POLICY.wireName());
+    }
+
+    private static String reason(Decision decision, Topic topic, Queue queue) {
+        String name = queue.key().name();
+        if (policyOf(queue) == null) {
+            return "the queue " + name + " has no policy and needs one that allows " + needed(topic, queue);
+        }
+        return "the policy on the queue " + name + (decision == Decision.DENY ? " denies " : " does not allow ")
+                + needed(topic, queue);
     }
 
     private static String needed(Topic topic, Queue queue) {

@@ -21,6 +21,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,7 @@ record DeclaredSubscription(
         String protocol,
         String endpoint,
         Map<String, String> attributes,
+        DeclaredQueueAccess access,
         boolean oneRegion)
         implements Declared {
 
@@ -56,6 +58,11 @@ record DeclaredSubscription(
                 + topic.name();
     }
 
+    DeclaredSubscription withAccess(DeclaredQueueAccess changed) {
+        return new DeclaredSubscription(
+                location, functionLocation, topic, protocol, endpoint, attributes, changed, oneRegion);
+    }
+
     /**
      * A new subscription, which belongs to the account of the topic.
      *
@@ -63,7 +70,10 @@ record DeclaredSubscription(
      */
     Subscription.Draft draft(TopicDefinition definition) {
         Arn root = new Arn(Arn.partitionOf(topic.region()), "iam", "", topic.account(), "root");
-        return rules(definition).draft(protocol, endpoint, attributes, topic.account(), root.toString());
+        Subscription.Draft draft =
+                rules(definition).draft(protocol, endpoint, attributes, topic.account(), root.toString());
+        return new Subscription.Draft(
+                draft.name(), draft.endpoint(), draft.format(), access.applyTo(draft.definition()));
     }
 
     /**
@@ -135,13 +145,16 @@ record DeclaredSubscription(
     private List<String> differences(Topic present) {
         Subscription existing = findConfirmed(present).orElseThrow();
         Subscription.Definition changed = applyTo(existing, present.definition());
-        return attributes.keySet().stream()
-                .filter(name -> !SubscriptionRules.agree(existing.definition(), changed, Set.of(name)))
-                .toList();
+        List<String> names = new ArrayList<>(attributes.keySet());
+        names.removeIf(name -> SubscriptionRules.agree(existing.definition(), changed, Set.of(name)));
+        if (!access.applyTo(existing.definition()).equals(existing.definition())) {
+            names.add("whether its queues need a policy");
+        }
+        return names;
     }
 
     private Subscription.Definition applyTo(Subscription existing, TopicDefinition definition) {
-        return rules(definition).change(existing.endpoint(), existing.definition(), attributes);
+        return access.applyTo(rules(definition).change(existing.endpoint(), existing.definition(), attributes));
     }
 
     private Optional<Subscription> findConfirmed(Topic present) {

@@ -18,6 +18,7 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSection.OwnQueues;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.ArrayList;
@@ -58,6 +59,13 @@ record DeclaredTopic(
         List<DeclaredSubscription> all = Stream.concat(subscriptions.stream(), other.subscriptions.stream())
                 .toList();
         return new DeclaredTopic(main.location, key, main.attributes, main.tags, all);
+    }
+
+    DeclaredTopic withOwnQueues(OwnQueues queues) {
+        List<DeclaredSubscription> all = subscriptions.stream()
+                .map(each -> each.withAccess(each.access().decidedBy(queues, each.location())))
+                .toList();
+        return new DeclaredTopic(location, key, attributes, tags, all);
     }
 
     /** The definition of a new topic without attributes and tags. */

@@ -66,6 +66,12 @@ public final class SnsSection implements ApiSection {
     private record SnsDeclarations(List<DeclaredTopic> topics) implements Declarations {
 
         @Override
+        public Declarations withOwnQueues(OwnQueues queues) {
+            return new SnsDeclarations(
+                    topics.stream().map(topic -> topic.withOwnQueues(queues)).toList());
+        }
+
+        @Override
         public void check(EngineServices engine, Problems problems) {
             topics.forEach(topic -> topic.check(engine, problems));
         }

@@ -138,7 +138,9 @@ final class SubscriptionReader {
                 }
             }
         }
-        return declared(protocol, endpoint, attributes);
+        DeclaredSubscription subscription = declared(protocol, endpoint, attributes);
+        return subscription.withAccess(
+                DeclaredQueueAccess.of(subscription.draft(rules.topic().definition())));
     }
 
     /** The key under which the declaration has an attribute. */
@@ -164,6 +166,7 @@ final class SubscriptionReader {
                 protocol,
                 endpoint,
                 attributes,
+                DeclaredQueueAccess.NO_QUEUES,
                 rules.oneRegion());
     }
 

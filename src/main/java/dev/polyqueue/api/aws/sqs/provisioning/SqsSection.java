@@ -95,6 +95,11 @@ public final class SqsSection implements ApiSection {
             implements Declarations {
 
         @Override
+        public boolean owns(QueueKey queue) {
+            return references.queues().containsKey(queue) && !external.contains(queue);
+        }
+
+        @Override
         public void check(EngineServices engine, Problems problems) {
             references.check(engine.queues(), problems);
             for (DeclaredQueue queue : queues) {
