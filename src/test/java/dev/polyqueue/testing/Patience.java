@@ -6,7 +6,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 /** How long a test waits for something that must happen. Only a failing test waits that long, so it is generous. */
 public final class Patience {
 
-    public static final Duration TIMEOUT = Duration.ofMinutes(3);
+    public static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("patience.seconds", 180));
     public static final int MILLIS = (int) TIMEOUT.toMillis();
 
     /** For raw sockets. It is below the server's timeouts, so that those can't pass for a response or a close. */
