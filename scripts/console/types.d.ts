@@ -53,10 +53,7 @@ declare global {
     /** The consumer group whose messages are shown. */
     group: ConsumerGroup;
     clock: import('../../src/main/resources/static/console/format.js').Clock;
-    /** To be called after a change, with its result in words if that is to be shown. */
-    changed: (result?: string) => void;
-    /** How often `changed` was called. */
-    changes: number;
-    refresh: () => Promise<void>;
+    /** Shows the result of a change above the tabs, or removes the last one. */
+    report: (result?: string) => void;
   }
 }

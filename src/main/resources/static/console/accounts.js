@@ -1,50 +1,29 @@
 import { Component } from './preact.module.js';
-import { get, Live } from './api.js';
+import { get } from './api.js';
 import { tags } from './elements.js';
 import { count } from './format.js';
+import { ONCE, Query } from './query.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 
 const { optgroup, option, select } = tags;
 
 const INTERVAL = 5000;
 
-/** @typedef {{ accounts: Schemas['AccountSummary'][], apis: Schemas['Api'][] }} AccountSelectorState */
-
 /**
  * Chooses the account that all screens show.
  *
- * @extends {Component<{ route: ReturnType<typeof import('./route.js').current> }, AccountSelectorState>}
+ * @extends {Component<{ route: ReturnType<typeof import('./route.js').current> }>}
  */
 export class AccountSelector extends Component {
-  /** @type {AccountSelectorState} */
-  state = { accounts: [], apis: [] };
-
-  componentDidMount() {
-    this.live = new Live(() => this.load(), INTERVAL);
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  async load() {
-    try {
-      const [{ accounts }, { apis }] = await Promise.all([
-        get('/accounts'),
-        this.state.apis.length > 0 ? this.state : get('/apis'),
-      ]);
-      this.setState({ accounts, apis });
-    } catch {
-      // the next attempt may work, and the top of the page says so if the server does not respond
-    }
-  }
+  accounts = new Query(this, () => get('/accounts'), { every: () => INTERVAL });
+  apis = new Query(this, () => get('/apis'), ONCE);
 
   /** Keeps the current screen, unless it shows a queue or topic of another account. */
   choose = (event) => {
     const account = event.target.value;
     const { queue, topic, screen } = this.props.route;
     const owner = (queue ?? topic)?.account;
-    const isDefault = this.state.apis.some((api) => api.account === owner);
+    const isDefault = this.apis.data?.apis.some((api) => api.account === owner);
     if (!owner || !account || account === owner || (account === DEFAULT_ACCOUNTS && isDefault)) {
       filter({ account, event: '' });
     } else {
@@ -54,7 +33,8 @@ export class AccountSelector extends Component {
 
   render() {
     const { screen, filters } = this.props.route;
-    const { accounts, apis } = this.state;
+    const accounts = this.accounts.data?.accounts ?? [];
+    const apis = this.apis.data?.apis ?? [];
     const offersAll = screen !== 'test'; // the test tools never change all accounts at once
     const chosen = filters.account || (offersAll ? '' : DEFAULT_ACCOUNTS);
     const queues = new Map(accounts.map((each) => [each.account, each.queues]));
@@ -79,7 +59,7 @@ export class AccountSelector extends Component {
         'aria-label': 'Selected account',
         value: chosen,
         onChange: this.choose,
-        onFocus: () => this.live?.now(),
+        onFocus: () => this.accounts.refresh(),
       },
       offersAll && option({ value: '' }, 'All accounts'),
       option({ value: DEFAULT_ACCOUNTS }, 'Default accounts'),

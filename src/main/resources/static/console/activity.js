@@ -1,8 +1,8 @@
 import { Component, h } from './preact.module.js';
-import { Live } from './api.js';
 import { Chart } from './chart.js';
 import { tags } from './elements.js';
 import { count, period } from './format.js';
+import { Query } from './query.js';
 import { filter } from './route.js';
 
 const { button, div, h2, p, section, small, table, tbody, td, th, thead, tr } = tags;
@@ -10,38 +10,19 @@ const { button, div, h2, p, section, small, table, tbody, td, th, thead, tr } = 
 /** The minimum time span of a chart, in seconds. */
 const MIN_SECONDS = 10;
 
-/** @typedef {{ activity?: Schemas['Activity'] }} ActivityState */
-
 /**
  * Shows a queue's traffic charts, for its latest activity or the last hour, and its waiting consumers.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'route'>, ActivityState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'route'>>}
  */
 export class Activity extends Component {
-  /** @type {ActivityState} */
-  state = {};
-
-  componentDidMount() {
-    this.live = new Live(() => this.load());
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  async load() {
-    try {
-      this.setState({ activity: await this.props.api.get('/activity') });
-    } catch {
-      // the next attempt may work, and the top of the page says so if the server does not respond
-    }
-  }
+  activity = new Query(this, () => this.props.api.get('/activity'));
 
   render() {
     const { queue, route } = this.props;
-    const { activity } = this.state;
+    const activity = this.activity.data;
     if (!activity) {
-      return null;
+      return this.activity.notice();
     }
     const { latest, waiting, waitingCount } = activity;
     const isHour = route.filters.span === 'hour' || !latest;

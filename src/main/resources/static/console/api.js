@@ -2,9 +2,6 @@ import { logIn, sessionHeaders } from './session.js';
 
 /** The base URL of `openapi/console.yaml`. Built from the origin, because `fetch` refuses URLs with a password. */
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
-const INTERVAL = 2000;
-/** A read that takes this long counts as a lost connection, but may still succeed. */
-const OVERDUE = 10_000;
 /** Longer than the 30 seconds after which the server gives up. */
 const READ_TIMEOUT = 40_000;
 const WRITE_TIMEOUT = 300_000;
@@ -16,40 +13,7 @@ const WRITE_TIMEOUT = 300_000;
  */
 export const server = { readOnly: true, testTools: false };
 
-export async function connect() {
-  Object.assign(server, await get('/console'));
-}
-
-/** Tells the page whether the server answers. */
-export const connection = Object.assign(new EventTarget(), { lost: false });
-
-/** Whether the latest request failed, and how many others have failed just now or are overdue. */
-const trouble = { latest: false, others: 0 };
-
-function report() {
-  const lost = trouble.latest || trouble.others > 0;
-  if (connection.lost !== lost) {
-    connection.lost = lost;
-    connection.dispatchEvent(new Event('change'));
-  }
-}
-
-/** Counts the connection as lost until a promise settles, even if another part of the page gets its answers. */
-async function lostUntil(promise) {
-  trouble.others++;
-  report();
-  await promise.catch(() => undefined);
-  trouble.others--;
-  report();
-}
-
-function settle(hasFailed) {
-  trouble.latest = hasFailed;
-  hasFailed ? lostUntil(pause(INTERVAL * 1.5)) : report();
-}
-
-/** Resolves after some milliseconds, by default when it is time to retry. */
-export const pause = (delay = INTERVAL) => new Promise((resolve) => setTimeout(resolve, delay));
+export const connect = async () => Object.assign(server, await get('/console'));
 
 /** Rejects unless the answer is ours: no content, JSON, or an error with our fields. A proxy may send anything. */
 async function fetchOurs(address, options) {
@@ -62,7 +26,7 @@ async function fetchOurs(address, options) {
 }
 
 /**
- * Sends a request, returns its JSON, and keeps `connection` up to date.
+ * Sends a request and returns its JSON. Read in a `Query`, and write in a `Change`.
  *
  * @param {string | URL} address
  * @param {RequestInit} [options]
@@ -70,16 +34,10 @@ async function fetchOurs(address, options) {
 export async function exchange(address, { method = 'GET', ...options } = {}) {
   const isRead = method === 'GET';
   const signal = AbortSignal.timeout(isRead ? READ_TIMEOUT : WRITE_TIMEOUT);
-  const pending = fetchOurs(address, { ...options, method, signal });
-  const overdue = setTimeout(() => isRead && lostUntil(pending), OVERDUE);
-  const { ok, status, answer } = await pending
-    .catch((failure) => {
-      settle(true);
-      throw new Error('The server is not responding', { cause: failure });
-    })
-    .finally(() => clearTimeout(overdue));
-  // A refresh that the server fails or turns away leaves old data on the screen too
-  settle(status === 503 || (isRead && (status >= 500 || status === 429)));
+  const { ok, status, answer } = await fetchOurs(address, { ...options, method, signal }).catch((cause) => {
+    const doubt = isRead ? '' : ', so it may or may not have made this change. Check before you try again.';
+    throw Object.assign(new Error(`The server is not responding${doubt}`, { cause }), { status: undefined });
+  });
   if (status === 401) {
     logIn();
   }
@@ -89,9 +47,9 @@ export async function exchange(address, { method = 'GET', ...options } = {}) {
   return answer;
 }
 
-/** The address of a request. Parameters without a value are left out. */
+/** The address of a request. Undefined parameters are left out, but an empty value is a value. */
 function url(path, parameters) {
-  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== '');
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
   return `${BASE}${path}?${new URLSearchParams(given)}`;
 }
 
@@ -153,44 +111,5 @@ export class QueueApi {
   /** Returns a download URL. */
   link(path, parameters) {
     return url(this.path + path, { ...this.parameters, ...parameters });
-  }
-}
-
-/** Repeats a task, by default every two seconds, while the page is visible. */
-export class Live {
-  #task;
-  #interval;
-  #timer;
-  #running = false;
-  #stopped = false;
-  #onVisible = () => document.hidden || this.now();
-
-  constructor(task, interval = INTERVAL) {
-    this.#task = task;
-    this.#interval = interval;
-    document.addEventListener('visibilitychange', this.#onVisible);
-    this.now();
-  }
-
-  async now() {
-    if (this.#running || this.#stopped) {
-      return;
-    }
-    clearTimeout(this.#timer);
-    this.#running = true;
-    try {
-      await this.#task();
-    } finally {
-      this.#running = false;
-      if (!this.#stopped) {
-        this.#timer = setTimeout(() => document.hidden || this.now(), this.#interval);
-      }
-    }
-  }
-
-  stop() {
-    this.#stopped = true;
-    clearTimeout(this.#timer);
-    document.removeEventListener('visibilitychange', this.#onVisible);
   }
 }

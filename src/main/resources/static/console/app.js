@@ -1,17 +1,21 @@
 import { Component, h, render } from './preact.module.js';
 import { AccountSelector } from './accounts.js';
-import { connect, connection, server } from './api.js';
+import { connect, server } from './api.js';
+import { Action, PageNotices } from './change.js';
 import { ClockNotice } from './clock-notice.js';
 import { DiagramScreen } from './diagram.js';
+import { ask } from './dialog.js';
 import { tags } from './elements.js';
+import { drafts } from './form.js';
 import { moveByKeys, showShortcuts } from './keys.js';
 import { NewQueueScreen } from './new-queue.js';
+import { ONCE, Query } from './query.js';
 import { QueueScreen } from './queue.js';
 import { QueuesScreen } from './queues.js';
 import { address, current } from './route.js';
 import { SearchScreen } from './search-all.js';
 import { ServerScreen } from './server.js';
-import { logOut } from './session.js';
+import { logOut, returnAfterLogin } from './session.js';
 import { TailScreen } from './tail.js';
 import { TestScreen } from './testing.js';
 import { TopicScreen, TopicsScreen } from './topics.js';
@@ -55,16 +59,40 @@ class ErrorBoundary extends Component {
   }
 }
 
+/** The part of a route that decides which forms are shown. */
+const place = ({ filters, ...path }) => JSON.stringify([path, filters.view, filters.from]);
+
 class App extends Component {
-  state = { route: current(), lost: connection.lost };
+  state = { route: current() };
+  about = new Query(this, connect, ONCE);
 
   componentDidMount() {
-    addEventListener('hashchange', () => this.setState({ route: current() }));
-    connection.addEventListener('change', () => this.setState({ lost: connection.lost }));
+    addEventListener('hashchange', this.navigate);
     addEventListener('keydown', moveByKeys);
   }
 
-  render(_, { route, lost }) {
+  navigate = ({ oldURL, newURL }) => {
+    if (drafts.size === 0 || place(current()) === place(this.state.route)) {
+      this.setState({ route: current() });
+      return;
+    }
+    history.replaceState(null, '', oldURL);
+    ask({
+      title: 'Discard your draft?',
+      text: 'What you have entered has not been sent or saved.',
+      action: 'Discard',
+      isDangerous: true,
+      run: () => {
+        drafts.clear();
+        location.replace(newURL);
+      },
+    });
+  };
+
+  render(_, { route }) {
+    if (!this.about.data) {
+      return [h(PageNotices, { key: 'notices' }), this.about.notice()];
+    }
     const { queue, topic, screen, filters } = route;
     const account = filters.account ?? queue?.account;
     const shownAccount = (queue ?? topic ?? filters).account;
@@ -104,19 +132,15 @@ class App extends Component {
             { class: 'user' },
             span({ class: 'name', title: server.user.name }, server.user.name),
             span({ class: 'tag' }, server.user.role),
-            button({ type: 'button', class: 'quiet', onClick: logOut }, 'Log out'),
+            h(Action, { class: 'quiet', label: 'Log out', run: logOut }),
           ),
       ),
-      lost &&
-        p(
-          { class: 'lost', role: 'status' },
-          'The server is not responding, so this page may be out of date. Retrying…',
-        ),
+      h(PageNotices, { key: 'notices' }),
       main(
         h(
           ErrorBoundary,
           { route },
-          screen !== 'test' && h(ClockNotice, { key: `clock ${shownAccount}`, account: shownAccount }),
+          screen !== 'test' && h(ClockNotice, { account: shownAccount }),
           queue
             ? h(QueueScreen, { key: JSON.stringify(queue), route })
             : topic
@@ -128,14 +152,5 @@ class App extends Component {
   }
 }
 
-async function start() {
-  try {
-    await connect();
-    render(h(ErrorBoundary, null, h(App, null)), document.body);
-  } catch (failure) {
-    render(p({ class: 'empty', role: 'status' }, `${failure.message}. Retrying…`), document.body);
-    setTimeout(start, 2000);
-  }
-}
-
-start();
+returnAfterLogin();
+render(h(ErrorBoundary, null, h(App, null)), document.body);

@@ -1,19 +1,33 @@
 import { Component, h } from './preact.module.js';
 import { get } from './api.js';
 import { tags } from './elements.js';
-import { Form } from './form.js';
+import { checkDistinct, Form } from './form.js';
 import { count, period, size } from './format.js';
+import { ONCE, Query } from './query.js';
 import { isMinor, labelOf, unit } from './schema.js';
 
 const { button, datalist, details, div, input, label, li, option, select, small, span, summary, textarea, ul } = tags;
 
 /** Attributes whose schema descriptions apply only to queue files. */
 const NO_HINT = ['tags', 'freeformTags', 'compartmentId'];
+const TAGS = ['tags', 'freeformTags'];
 const DEAD_LETTERS = ['deadLetterQueue', 'DlqPolicy'];
 const MAIN = [...DEAD_LETTERS, 'FilterPolicy'];
 const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
 
-/** @typedef {{ values: Record<string, any>, queues: string[] }} AttributesFormState */
+/** The labels of what errors name besides the form's attributes. */
+const OTHER_LABELS = {
+  name: 'Name',
+  displayName: 'Name',
+  QueueName: 'Name',
+  RedrivePolicy: 'Dead-letter queue',
+  deadLetterTargetArn: 'Dead-letter queue',
+  DeadLetterTargetQueue: 'Dead-letter queue',
+  maxReceiveCount: 'Maximum receives',
+  MaxReceiveCount: 'Maximum receives',
+};
+
+/** @typedef {{ values: Record<string, any> }} AttributesFormState */
 
 /**
  * A form for the attributes of a queue, a consumer group or a subscription. Sends only those that were changed.
@@ -21,6 +35,7 @@ const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
  * - `format`: the attributes that it can have, from the schema
  * - `names`: those to show. A field that is hidden later keeps its value, but does not send it
  * - `values`: their present values, as texts; none for something new
+ * - `latest`: reads the values again, so that saving keeps what others have changed within an attribute
  * - `suggested`: values for something new
  * - `fifo`: whether it is for a FIFO queue, which cannot have consumer groups
  * - `siblings`: where dead-letter queues can be, if it can have one
@@ -31,6 +46,7 @@ const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
  *   format: object,
  *   names: string[],
  *   values?: object,
+ *   latest?: () => Promise<object>,
  *   suggested?: object,
  *   suggestions?: object,
  *   notes?: object,
@@ -38,25 +54,20 @@ const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
  *   siblings?: Pick<Queue, 'api' | 'account' | 'region'>,
  *   action: string,
  *   submit: (changes: object) => Promise<unknown>,
+ *   done?: () => void,
  *   cancel: () => void,
  * }, AttributesFormState>}
  */
 export class AttributesForm extends Component {
   initial = texts(this.props.values ?? {});
+  /** @type {string[]} */
+  tagNames = [];
   /** @type {AttributesFormState} */
-  state = { values: { ...this.initial, ...this.props.suggested }, queues: [] };
-
-  componentDidMount() {
-    this.loadQueues();
-  }
-
-  async loadQueues() {
-    const { api, account, region } = this.props.siblings ?? {};
-    if (api === 'SQS' || api === 'MNS') {
-      const { queues } = await get('/queues', { api, account, limit: 1000 });
-      this.setState({ queues: queues.filter((queue) => queue.region === region).map((queue) => queue.name) });
-    }
-  }
+  state = { values: { ...this.initial, ...this.props.suggested } };
+  queues = new Query(this, () => siblingNames(this.props.siblings), {
+    ...ONCE,
+    key: () => ['api', 'account', 'region'].map((part) => this.props.siblings?.[part]),
+  });
 
   set(name, value) {
     this.setState(({ values }) => ({ values: { ...values, [name]: value } }));
@@ -66,26 +77,30 @@ export class AttributesForm extends Component {
     return CAPABILITIES.filter((each) => !this.props.fifo || each !== 'CONSUMER_GROUPS');
   }
 
-  submit = () => {
+  submit = async () => {
+    const { names, format, latest, submit } = this.props;
     const capabilities = this.state.values.capabilities?.filter((each) => this.capabilities().includes(each));
     const values = { ...this.state.values, capabilities };
-    const changed = this.props.names.filter(
+    const changed = names.filter(
       (name) => JSON.stringify(values[name] ?? '') !== JSON.stringify(this.initial[name] ?? ''),
     );
-    return this.props.submit(
-      Object.fromEntries(changed.map((name) => [name, sent(name, values[name], this.props.format[name])])),
-    );
+    checkDistinct(this.tagNames, 'tags');
+    const isCompound = (name) => typeof values[name] === 'object';
+    const now = latest && changed.some(isCompound) ? texts(await latest()) : this.initial;
+    const value = (name) => (isCompound(name) ? merged(this.initial[name], values[name], now[name]) : values[name]);
+    return submit(Object.fromEntries(changed.map((name) => [name, sent(name, value(name), format[name])])));
   };
 
   render() {
-    const { format, names, action, cancel, children } = this.props;
+    const { format, names, action, done, cancel, children } = this.props;
     const { values } = this.state;
     const main = names.filter((name) => !isMinor(format[name]) || MAIN.includes(name));
     const minor = names.filter((name) => !main.includes(name));
     const isOpen = minor.some((name) => !isUsual(this.initial[name], format[name].default));
+    const labels = { ...OTHER_LABELS, ...Object.fromEntries(names.map((name) => [name, labelOf(name)])) };
     return h(
       Form,
-      { kind: 'attributes', action, cancel, submit: this.submit },
+      { kind: 'attributes', action, labels, done, cancel, submit: this.submit },
       children,
       main.map((name) => this.row(name, format[name], values[name])),
       minor.length > 0 &&
@@ -98,7 +113,7 @@ export class AttributesForm extends Component {
   }
 
   row(name, definition, value) {
-    const isGroup = ['tags', 'freeformTags', 'capabilities', ...DEAD_LETTERS].includes(name);
+    const isGroup = [...TAGS, 'capabilities', ...DEAD_LETTERS].includes(name);
     return (isGroup ? div : label)(
       { class: 'row', key: name, ...(isGroup && { role: 'group', 'aria-label': labelOf(name) }) },
       span({ title: name }, labelOf(name)),
@@ -112,8 +127,12 @@ export class AttributesForm extends Component {
 
   control(name, { type, enum: choices, default: initial, maximum, properties = {} }, value) {
     const set = (event) => this.set(name, event.target.value);
-    if (name === 'tags' || name === 'freeformTags') {
-      return h(TagRows, { value, set: (changed) => this.set(name, changed) });
+    if (TAGS.includes(name)) {
+      const setRows = (rows) => {
+        this.tagNames = rows.map(([tag]) => tag);
+        this.set(name, Object.fromEntries(rows));
+      };
+      return h(TagRows, { value, set: setRows });
     }
     if (DEAD_LETTERS.includes(name)) {
       return this.deadLetterQueue(
@@ -180,12 +199,12 @@ export class AttributesForm extends Component {
         placeholder: 'None',
         'aria-label': 'Dead-letter queue',
         autocomplete: 'off',
-        onFocus: () => this.loadQueues(), // a new queue's account or region may have changed
+        onFocus: () => this.queues.refresh(),
         onInput: set('name'),
       }),
       datalist(
         { id: 'queues' },
-        this.state.queues.map((name) => option({ value: name })),
+        this.queues.data?.map((name) => option({ value: name })),
       ),
       hasCount &&
         value.name &&
@@ -203,6 +222,26 @@ export class AttributesForm extends Component {
         ),
     );
   }
+}
+
+/** @param {Pick<Queue, 'api' | 'account' | 'region'>} [siblings] */
+async function siblingNames(siblings) {
+  const { api = 'OCI', account, region } = siblings ?? {};
+  const { queues } = api === 'OCI' ? { queues: [] } : await get('/queues', { api, account, limit: 1000 });
+  return queues.filter((queue) => queue.region === region).map((queue) => queue.name);
+}
+
+/** Applies the user's edits of a list or an object to its latest value. */
+function merged(initial, edited, latest) {
+  if (Array.isArray(edited)) {
+    const source = (item) => (edited.includes(item) === Boolean(initial?.includes(item)) ? (latest ?? []) : edited);
+    return [...new Set([...edited, ...(latest ?? [])])].filter((item) => source(item).includes(item));
+  }
+  const [before, after] = [initial, edited].map((each) => new Map(Object.entries(each ?? {})));
+  return Object.fromEntries([
+    ...Object.entries(latest ?? {}).filter(([key]) => after.has(key) || !before.has(key)),
+    ...[...after].filter(([key, value]) => before.get(key) !== value),
+  ]);
 }
 
 function isUsual(value, usual) {
@@ -243,12 +282,12 @@ function texts(values) {
 }
 
 /**
- * Converts a form value for the request. An empty field shows its default, so that is what it sends. An invalid number
- * is sent unchanged, so that the server explains the error.
+ * Converts a form value for the request. An empty field shows its default, so that is what it sends. An empty number
+ * without a default is unset. An invalid number is sent unchanged, so that the server explains the error.
  */
 function sent(name, value, { type, default: initial }) {
-  if (value === '' && initial !== undefined) {
-    return initial;
+  if (value === '' && (initial !== undefined || type === 'integer')) {
+    return initial ?? null;
   }
   if (name === 'capabilities') {
     return value.map((each) => ({ type: each }));
@@ -276,7 +315,7 @@ function sent(name, value, { type, default: initial }) {
  * @extends {Component<{
  *   value?: Record<string, string>,
  *   what?: string,
- *   set: (value: Record<string, string>) => void,
+ *   set: (rows: string[][]) => void,
  * }, TagRowsState>}
  */
 export class TagRows extends Component {
@@ -286,7 +325,7 @@ export class TagRows extends Component {
   change(rows) {
     const last = rows.at(-1);
     this.setState({ rows: last && !last[0] && !last[1] ? rows : [...rows, ['', '']] });
-    this.props.set(Object.fromEntries(rows.filter(([name, value]) => name || value)));
+    this.props.set(rows.filter(([name, value]) => name || value));
   }
 
   render() {

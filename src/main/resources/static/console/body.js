@@ -176,7 +176,7 @@ export function fromBase64(text) {
 /** Decodes bytes as text. Returns undefined if they are not printable. */
 function decode(bytes) {
   try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
     return UNPRINTABLE.test(text) ? undefined : text;
   } catch {
     return undefined;

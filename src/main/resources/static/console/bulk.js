@@ -1,11 +1,12 @@
-import { Component, createRef, h } from './preact.module.js';
-import { Live, server } from './api.js';
-import { ask, showDialog } from './dialog.js';
-import { tags } from './elements.js';
+import { Component, h } from './preact.module.js';
+import { server } from './api.js';
+import { Action } from './change.js';
+import { ask } from './dialog.js';
+import { dismissButton, tags } from './elements.js';
 import { count, messages } from './format.js';
-import { redrivePath } from './recipients.js';
+import { ownerOf, redrivePath } from './recipients.js';
 
-const { button, dialog, div, form, h2, input, label, p, progress, span } = tags;
+const { div, input, label, progress, span } = tags;
 
 /** The bulk actions, with their texts for one message and for several. */
 const ACTIONS = {
@@ -46,13 +47,10 @@ export function outcome(action, { done, changed, withoutSource }) {
     .join(' ');
 }
 
-/** Asks whether to return dead letters, and names their recipients. */
-export const redriveQuestion = (queue, number, group, source) => ({
-  title: `Redrive ${messages(number)}${redrivePath(queue, group, source)}?`,
-});
-
 /** Each page takes the server up to a quarter of a second. */
 const MAX_PAGES = 8;
+/** The most messages that one request can name. */
+const MAX_KEYS = 500;
 
 /**
  * Warns before a redrive of messages that their consumer has already finished, although too late.
@@ -60,195 +58,120 @@ const MAX_PAGES = 8;
  * @param criteria as the server names them
  * @param {string[]} [keys] limits it to these messages
  */
-export async function repeatWarning(api, criteria, keys) {
+async function repeatWarning(api, criteria, keys) {
   if (!server.testTools || (criteria.cause ?? 'lateDelete') !== 'lateDelete') {
     return undefined;
   }
   let found = 0;
   let after;
   let pages = 0;
-  try {
-    do {
-      const page = await api.get('/messages', { ...criteria, cause: 'lateDelete', limit: 500, after });
-      found += page.messages.filter(({ key }) => !keys || keys.includes(key)).length;
-      after = page.next;
-    } while (after && ++pages < MAX_PAGES);
-  } catch (failure) {
-    return `Could not check whether a consumer has already finished any of them. ${failure.message}`;
-  }
+  do {
+    const page = await api.get('/messages', { ...criteria, cause: 'lateDelete', limit: 500, after });
+    found += page.messages.filter(({ key }) => !keys || keys.includes(key)).length;
+    after = page.next;
+  } while (after && ++pages < MAX_PAGES);
   const some = `${after ? 'at least ' : ''}${messages(found)}`;
   return found > 0
     ? `A consumer has already finished ${some}, but too late. ${found === 1 ? 'It' : 'They'} may be processed again.`
     : after && 'There are too many dead letters to check whether a consumer has already finished some.';
 }
 
+/** @typedef {Pick<QueueProps, 'api' | 'queue' | 'group' | 'report'>} Place the list that messages are in */
+
 /**
- * Asks, and then changes messages as they are shown: those that have changed since are left alone.
+ * Says what to know before a redrive.
  *
- * @param done receives a description of the result
- * @param question overrides the texts of the confirmation dialog
+ * @param {Omit<Place, 'report'>} place
+ * @param criteria as the server names them
+ * @param {string[]} [keys] limits it to these messages
  */
-export async function act(api, group, action, keys, done, question) {
+export async function redriveWarning({ api, queue, group }, criteria, keys) {
+  const owner = ownerOf(queue, group);
+  const disabled =
+    group.deadLettersOf &&
+    !owner.enabled &&
+    `${owner.displayName} is disabled, so its consumers get nothing until you enable it.`;
+  return [disabled, await repeatWarning(api, criteria, keys)].filter(Boolean).join(' ');
+}
+
+/**
+ * Builds the question for changing messages as they are shown. Those that have changed since are left alone.
+ *
+ * @param {Place} place
+ * @param {Message[]} chosen
+ * @returns {import('./dialog.js').Asked}
+ */
+export function question(place, action, chosen) {
+  const { api, queue, group, report } = place;
   const { name, isDangerous } = ACTIONS[action];
-  ask({
-    title: `${name} ${messages(keys.length)}?`,
+  const keys = chosen.map(({ key }) => key);
+  const sources = [...new Set(chosen.map((each) => each.deadLetterSource).filter(Boolean))].join(' or ');
+  const isRedrive = action === 'redrive';
+  // Outside `run`, so that another attempt continues where the last one failed
+  const result = { done: 0, changed: 0, withoutSource: 0 };
+  let start = 0;
+  return {
+    title: `${name} ${messages(keys.length)}${isRedrive ? redrivePath(queue, group, sources || undefined) : ''}?`,
     text: meaning(action, keys.length),
-    warning: action === 'redrive' ? await repeatWarning(api, { group }, keys) : undefined,
     action: name,
     isDangerous,
-    ...question,
+    lookUp: isRedrive ? async () => ({ warning: await redriveWarning(place, { group: group.name }, keys) }) : undefined,
     run: async () => {
-      const result = { done: 0, changed: 0, withoutSource: 0 };
-      for (let start = 0; start < keys.length; start += 500) {
-        const part = await api.request(
-          'POST',
-          '/actions',
-          { group },
-          { action, messages: keys.slice(start, start + 500) },
-        );
-        Object.keys(result).forEach((each) => {
-          result[each] += part[each];
-        });
+      for (; start < keys.length; start += MAX_KEYS) {
+        const body = { action, messages: keys.slice(start, start + MAX_KEYS) };
+        const part = await api.request('POST', '/actions', { group: group.name }, body);
+        Object.keys(result).forEach((each) => (result[each] += part[each]));
       }
-      done(outcome(action, result));
+      report(outcome(action, result));
     },
-  });
+  };
 }
 
 /**
- * Counts all messages that match, asks, and then changes them in the background.
+ * Counts all messages that match, asks, and then changes them in the background. A task changes nothing until it is
+ * started.
  *
+ * @param {Place} place
  * @param criteria as the server names them
- * @param what the criteria in words, such as "that are visible"
- * @param started called when it has begun
- * @param path names the recipients, if the action is a redrive
+ * @param {string} what the criteria in words, such as " that are visible"
  */
-export function actOnAll(api, action, criteria, what, started, path) {
-  showDialog((close) => h(AllQuestion, { api, action, criteria, what, started, path, close }));
-}
-
-/**
- * @typedef {{
- *   perSecond: string,
- *   task?: Schemas['TaskView'],
- *   warning?: string,
- *   failure?: string,
- *   isStarted?: boolean,
- * }} AllQuestionState
- */
-
-/**
- * @extends {Component<{
- *   api: QueueProps['api'],
- *   action: string,
- *   criteria: object,
- *   what: string,
- *   path: string,
- *   started: () => void,
- *   close: () => void,
- * }, AllQuestionState>}
- */
-class AllQuestion extends Component {
-  /** @type {AllQuestionState} */
-  state = { perSecond: '' };
-  dialog = createRef();
-
-  async componentDidMount() {
-    this.dialog.current.showModal();
-    this.select();
-  }
-
-  /** A task that is not started changes nothing. With another rate, it must be another one. */
-  async select() {
-    const { api, action, criteria } = this.props;
-    try {
-      this.setState({ warning: action === 'redrive' ? await repeatWarning(api, criteria) : undefined });
-      const task = await api.request('POST', '/tasks', criteria, { action, start: false });
-      this.setState({ task });
-      this.live = new Live(async () => {
-        const current = await api.get(`/tasks/${task.id}`);
-        this.setState({ task: current });
-        current.status === 'selecting' || this.live?.stop();
-      }, 300);
-    } catch (failure) {
-      this.setState({ failure: failure.message });
+export function actOnAll(place, action, criteria, what) {
+  const { api, queue, group, report } = place;
+  const { name, isDangerous } = ACTIONS[action];
+  const isRedrive = action === 'redrive';
+  const path = isRedrive ? redrivePath(queue, group, criteria.source) : '';
+  const delays = action === 'release' && !criteria.state ? ' It also ends the delay of delayed messages.' : '';
+  const lookUp = async (before) => {
+    const warning = before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : '');
+    const { id, status, selected } = await (before
+      ? api.get(`/tasks/${/** @type {'id'} */ (before.id)}`)
+      : api.request('POST', '/tasks', criteria, { action, start: false }));
+    const declined = () => api.request('DELETE', `/tasks/${id}`).catch(() => undefined); // or else it expires
+    const start = async ({ perSecond }) => {
+      await api.request('POST', `/tasks/${id}/start`, { perSecond: perSecond || undefined });
+      report();
+    };
+    if (status === 'selecting') {
+      return { id, warning, declined, isPartial: true, text: `Found ${messages(selected)} so far` };
     }
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  cancel = () => {
-    const { api, close } = this.props;
-    const { task, isStarted } = this.state;
-    task && !isStarted && api.request('DELETE', `/tasks/${task.id}`).catch(() => undefined);
-    close();
-  };
-
-  start = async (event) => {
-    event.preventDefault();
-    const { api, started } = this.props;
-    const { task, perSecond } = this.state;
-    this.setState({ isStarted: true });
-    try {
-      await api.request('POST', `/tasks/${task.id}/start`, { perSecond });
-      this.props.close();
-      started();
-    } catch (failure) {
-      this.setState({ isStarted: false, failure: failure.message });
+    if (status !== 'selected') {
+      return { text: 'Could not count the messages. Try again.' };
     }
+    return {
+      warning,
+      declined,
+      title: `${name} ${messages(selected)}${path}?`,
+      text:
+        selected > 0
+          ? `This applies to all messages${what || ' in the queue'}. ${meaning(action, selected)}${delays}`
+          : `There are no messages${what}.`,
+      run: selected > 0 ? start : undefined,
+    };
   };
-
-  render() {
-    const { action, what } = this.props;
-    const path = action === 'redrive' ? this.props.path : '';
-    const { task, warning, failure, isStarted, perSecond } = this.state;
-    const { name, isDangerous } = ACTIONS[action];
-    const isCounted = task?.status === 'selected';
-    const total = task?.selected ?? 0;
-    return dialog(
-      { ref: this.dialog, onClose: this.cancel, 'aria-labelledby': 'question' },
-      form(
-        { onSubmit: this.start },
-        h2({ id: 'question' }, isCounted ? `${name} ${messages(total)}${path}?` : 'Counting…'),
-        p(
-          { role: 'status' },
-          isCounted
-            ? total > 0
-              ? `This applies to all messages${what || ' in the queue'}. ${meaning(action, total)}`
-              : `There are no messages${what}.`
-            : `Found ${messages(total)} so far`,
-        ),
-        warning && p({ class: 'alarm' }, warning),
-        action === 'redrive' &&
-          label(
-            'Maximum messages per second',
-            input({
-              type: 'number',
-              min: 1,
-              placeholder: 'No limit',
-              value: perSecond,
-              onInput: (event) => this.setState({ perSecond: event.target.value }),
-            }),
-          ),
-        (failure || task?.status === 'failed') &&
-          p({ class: 'alarm', role: 'alert' }, failure ?? 'Could not count the messages. Try again.'),
-        p(
-          { class: 'actions' },
-          button({ type: 'button', onClick: this.cancel }, 'Cancel'),
-          button(
-            {
-              type: 'submit',
-              class: `main ${isDangerous ? 'danger' : ''}`,
-              disabled: !isCounted || total === 0 || isStarted,
-            },
-            name,
-          ),
-        ),
-      ),
-    );
-  }
+  const details =
+    isRedrive &&
+    label('Maximum messages per second', input({ name: 'perSecond', type: 'number', min: 1, placeholder: 'No limit' }));
+  ask({ title: 'Counting…', action: name, isDangerous, details, lookUp });
 }
 
 /** @typedef {{ isHidden?: boolean }} TaskNoticeState */
@@ -256,14 +179,14 @@ class AllQuestion extends Component {
 /**
  * Shows the progress and the result of a background task.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'refresh'> & { task: Schemas['TaskView'] }, TaskNoticeState>}
+ * @extends {Component<Pick<QueueProps, 'api'> & { task: Schemas['TaskView'] }, TaskNoticeState>}
  */
 export class TaskNotice extends Component {
   /** @type {TaskNoticeState} */
   state = {};
 
   render() {
-    const { api, task, refresh } = this.props;
+    const { api, task } = this.props;
     const { isHidden } = this.state;
     const { id, action, status, selected, done, changed, withoutSource } = task;
     const { doing } = ACTIONS[action];
@@ -284,17 +207,8 @@ export class TaskNotice extends Component {
       isRunning && progress({ value: handled, max: selected, 'aria-label': doing }),
       span(isRunning ? `${doing} messages: ${count(handled)} of ${count(selected)}` : outcome(action, task) + stopped),
       isRunning
-        ? button({ type: 'button', onClick: () => api.request('DELETE', `/tasks/${id}`).then(refresh) }, 'Stop')
-        : button(
-            {
-              type: 'button',
-              class: 'quiet',
-              'aria-label': 'Dismiss',
-              title: 'Dismiss',
-              onClick: () => this.setState({ isHidden: true }),
-            },
-            '×',
-          ),
+        ? !server.readOnly && h(Action, { label: 'Stop', run: () => api.request('DELETE', `/tasks/${id}`) })
+        : dismissButton(() => this.setState({ isHidden: true })),
     );
   }
 }

@@ -1,10 +1,11 @@
 import { Component } from './preact.module.js';
-import { Live, server } from './api.js';
+import { server } from './api.js';
 import { actionName, actOnAll } from './bulk.js';
 import { tags, unseenHead, when } from './elements.js';
 import { count, messages } from './format.js';
+import { Query } from './query.js';
 import { CAUSES } from './reasons.js';
-import { recipientName, redrivePath } from './recipients.js';
+import { recipientName } from './recipients.js';
 import { address, filter } from './route.js';
 import { criteria, described } from './search.js';
 
@@ -16,77 +17,34 @@ const MAX_KINDS = 2000;
 const MAX_SHOWN = 200;
 
 /**
- * @typedef {{
- *   kinds: Map<string, Schemas['DeadLetterKind']>,
- *   attributes: string[],
- *   read?: number,
- *   isCounting?: boolean,
- *   problem?: string,
- * }} CausesState
- */
-
-/**
  * Dead letters by the queue that they come from, by their cause and by an attribute, such as the error.
  *
- * @extends {Component<Omit<QueueProps, 'refresh'>, CausesState>}
+ * @extends {Component<QueueProps>}
  */
 export class CausesScreen extends Component {
-  /** @type {CausesState} */
-  state = { kinds: new Map(), attributes: [] };
-  restsUntil = 0;
+  counts = new Query(this, (_, run) => this.count(run), {
+    key: () => [this.props.route.filters.group, this.props.route.filters.name],
+    cost: 50,
+  });
 
-  componentDidMount() {
-    this.live = new Live(() => performance.now() < this.restsUntil || this.load());
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-    this.run = undefined;
-  }
-
-  componentDidUpdate({ route, changes }) {
-    if (route.filters.name !== this.props.route.filters.name || changes !== this.props.changes) {
-      this.load();
-    }
-  }
-
-  /** The server counts in steps, whose results are added here. The first time, they are shown at once. */
-  async load() {
-    const run = (this.run = {});
-    const start = performance.now();
-    const isFirst = this.counted !== this.props.route.filters.name;
-    const {
-      api,
-      route: {
-        filters: { group, name },
-      },
-    } = this.props;
+  /** The server counts in steps, whose results are added here. */
+  async count({ step }) {
+    const { group, name } = this.props.route.filters;
+    /** @type {Map<string, Schemas['DeadLetterKind']>} */
     const kinds = new Map();
-    let attributes = [];
-    let read = 0;
+    const counts = { kinds, attributes: /** @type {string[]} */ ([]), read: 0 };
     let after;
-    try {
-      do {
-        const page = await api.get('/dead-letters', { group, by: name, after });
-        if (this.run !== run) {
-          return;
-        }
-        for (const kind of page.kinds) {
-          const key = JSON.stringify([kind.source, kind.cause?.kind, kind.value]);
-          kinds.set(key, sum(kinds.get(key), kind));
-        }
-        attributes = [...new Set([...attributes, ...page.attributes])].sort();
-        read += page.read;
-        after = page.next;
-        isFirst &&
-          this.setState({ kinds: new Map(kinds), attributes, read, isCounting: Boolean(after), problem: undefined });
-      } while (after && kinds.size < MAX_KINDS);
-      this.setState({ kinds, attributes, read, isCounting: false, problem: undefined });
-      this.counted = name;
-      this.restsUntil = performance.now() + 50 * (performance.now() - start); // an open page must not burden the server
-    } catch (problem) {
-      this.setState({ problem: problem.message, isCounting: false });
-    }
+    do {
+      const page = await this.props.api.get('/dead-letters', { group, by: name, after });
+      for (const kind of page.kinds) {
+        const key = JSON.stringify([kind.source, kind.cause?.kind, kind.value]);
+        kinds.set(key, sum(kinds.get(key), kind));
+      }
+      counts.attributes = [...new Set([...counts.attributes, ...page.attributes])].sort();
+      counts.read += page.read;
+      after = page.next;
+    } while (after && kinds.size < MAX_KINDS && step(counts));
+    return counts;
   }
 
   render() {
@@ -95,8 +53,9 @@ export class CausesScreen extends Component {
         filters: { name = '' },
       },
     } = this.props;
-    const { kinds, attributes, read, isCounting, problem } = this.state;
-    const sorted = [...kinds.values()].sort((one, other) => other.messages - one.messages);
+    const { kinds, attributes = [], read } = this.counts.data ?? {};
+    const isCounting = this.counts.isLoading && read !== undefined;
+    const sorted = [...(kinds?.values() ?? [])].sort((one, other) => other.messages - one.messages);
     const orMore = sorted.length >= MAX_KINDS ? ' or more' : '';
     return section(
       { 'aria-label': 'Dead letters by cause', class: 'messages' },
@@ -128,7 +87,7 @@ export class CausesScreen extends Component {
               button({ key: each, type: 'button', class: 'quiet', onClick: () => filter({ name: each }) }, each),
             ),
         ),
-      problem && p({ class: 'empty', role: 'alert' }, problem),
+      this.counts.notice(),
       sorted.length > 0 &&
         table(
           { class: 'causes' },
@@ -173,7 +132,13 @@ export class CausesScreen extends Component {
       source,
       cause: cause?.kind ?? 'none',
       withoutSource: source || group ? undefined : 'true',
-      ...(!name ? {} : value === undefined ? { withoutAttribute: name } : { by: 'attribute', name, value }),
+      ...(!name
+        ? {}
+        : value === undefined
+          ? { withoutAttribute: name }
+          : value === ''
+            ? { emptyAttribute: name }
+            : { by: 'attribute', name, value }),
     };
     return tr(
       { key: JSON.stringify([source, cause?.kind, value]) },
@@ -194,7 +159,11 @@ export class CausesScreen extends Component {
             cause.explanation,
           ),
       ),
-      name && td({ dir: 'auto' }, value ?? span({ class: 'note' }, 'none')),
+      name &&
+        td(
+          { dir: 'auto' },
+          value?.trim() ? value : span({ class: 'note' }, value === undefined ? 'none' : value ? 'blank' : 'empty'),
+        ),
       td({ class: 'number' }, count(number)),
       td({ class: 'number wide' }, when(oldest, clock.since(oldest))),
       td({ class: 'number wide' }, when(newest, clock.since(newest))),
@@ -211,22 +180,9 @@ export class CausesScreen extends Component {
   }
 
   action(action, filters) {
-    const { api, changed, clock } = this.props;
-    return button(
-      {
-        type: 'button',
-        onClick: () =>
-          actOnAll(
-            api,
-            action,
-            criteria(filters, clock.now()),
-            described(filters, this.props.route.queue.api),
-            () => changed(),
-            redrivePath(this.props.queue, this.props.group, filters.source),
-          ),
-      },
-      actionName(action),
-    );
+    const { clock, queue } = this.props;
+    const onClick = () => actOnAll(this.props, action, criteria(filters, clock.now()), described(filters, queue.api));
+    return button({ type: 'button', onClick }, actionName(action));
   }
 }
 

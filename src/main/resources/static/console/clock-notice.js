@@ -1,7 +1,8 @@
 import { Component } from './preact.module.js';
-import { get, Live, server } from './api.js';
+import { get, server } from './api.js';
 import { tags } from './elements.js';
 import { count, offset } from './format.js';
+import { Query } from './query.js';
 import { address } from './route.js';
 
 const { a, p, span } = tags;
@@ -11,24 +12,15 @@ const MAX_NAMED = 3;
 /**
  * Says if tests have moved or frozen the clock of an account, or those of any accounts if none is given.
  *
- * @extends {Component<{ account?: string }, Partial<ResponseTo<'GET', '/clocks'>>>}
+ * @extends {Component<{ account?: string }>}
  */
 export class ClockNotice extends Component {
-  componentDidMount() {
-    this.live = server.testTools ? new Live(() => this.load()) : undefined;
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  async load() {
-    const answer = await get('/clocks', { account: this.props.account }).catch(() => undefined);
-    answer && this.setState(answer);
-  }
+  changed = new Query(this, () => (server.testTools ? get('/clocks', { account: this.props.account }) : undefined), {
+    key: () => this.props.account,
+  });
 
   render() {
-    const { clocks = [], total = 0 } = this.state;
+    const { clocks = [], total = 0 } = this.changed.data ?? {};
     const others = total - MAX_NAMED;
     return (
       total > 0 &&
@@ -41,7 +33,7 @@ export class ClockNotice extends Component {
               { key: clock.account },
               'The clock for account ',
               a({ href: address({ screen: 'test', filters: { account: clock.account } }) }, clock.account),
-              ` is ${state(clock)}.`,
+              ` is ${clockState(clock)}.`,
             ),
           ),
         others > 0 && span(`${count(others)} more ${others === 1 ? 'clock differs' : 'clocks differ'} from real time.`),
@@ -50,6 +42,7 @@ export class ClockNotice extends Component {
   }
 }
 
-function state({ frozen, secondsAhead }) {
+/** @param {{ frozen: boolean, secondsAhead: number }} clock */
+export function clockState({ frozen, secondsAhead }) {
   return [frozen && 'frozen', offset(secondsAhead)].filter(Boolean).join(' and ');
 }

@@ -1,11 +1,14 @@
 import { Component, h } from './preact.module.js';
+import { Action } from './change.js';
+import { ClockNotice } from './clock-notice.js';
 import { Form } from './form.js';
 import { tags } from './elements.js';
 import { messages, offset } from './format.js';
-import { server } from './api.js';
+import { get, request, server } from './api.js';
 import { ask } from './dialog.js';
+import { DEFAULT_ACCOUNTS } from './route.js';
 
-const { button, div, h2, input, p, section, span, time } = tags;
+const { div, h2, input, p, section, span, time } = tags;
 
 const STEPS = [
   ['1m', '+1 min'],
@@ -18,20 +21,16 @@ const STEPS = [
  * @typedef {ToolSchemas['ShownClock'] & {
  *   ahead: number,
  *   read: number,
- * }} ReadClock `ahead` in seconds, `read` by `performance.now()`
+ *   differing?: { frozen: boolean }[],
+ * }} ReadClock `ahead` in seconds, `read` by `performance.now()`. `differing` has the default accounts' changed clocks,
+ *   if they do not all agree
  */
 /** @typedef {{ due?: ToolSchemas['Advanced'] }} ClockState */
 
 /**
  * The clock of an account, which tests can move.
  *
- * @extends {Component<{
- *   clock: ReadClock,
- *   preview: (by: string) => Promise<ToolSchemas['Advanced']>,
- *   change: Function,
- *   act: Function,
- *   report: (problem: Error) => void,
- * }, ClockState>}
+ * @extends {Component<{ clock: ReadClock, account?: string }, ClockState>}
  */
 export class ClockSection extends Component {
   /** @type {ClockState} */
@@ -47,10 +46,10 @@ export class ClockSection extends Component {
 
   /** Asks first if messages would expire. */
   async advance(by) {
-    const { preview, change } = this.props;
-    const run = async () => this.setState({ due: await change('POST', '/clock/advance', { by }) });
+    const { account } = this.props;
+    const run = async () => this.setState({ due: await request('POST', '/clock/advance', { account }, { by }) });
     this.setState({ due: undefined });
-    const { expired } = await preview(by);
+    const { expired } = await get('/clock/preview', { account, by });
     if (expired === 0) {
       await run();
     } else {
@@ -66,37 +65,36 @@ export class ClockSection extends Component {
     }
   }
 
-  move = (method, path) => () => {
+  move(method, path) {
     this.setState({ due: undefined });
-    this.props.act(method, path);
-  };
+    return request(method, path, { account: this.props.account });
+  }
 
   render() {
-    const {
-      clock: { now, frozen, ahead, read },
-      report,
-    } = this.props;
+    const { now, frozen, ahead, read, differing } = this.props.clock;
     const { due } = this.state;
     const shown = new Date(Date.parse(now) + (frozen ? 0 : performance.now() - read));
     return section(
       { class: 'clock' },
       h2('Clock'),
-      p(
-        { class: 'now' },
-        time(
-          { datetime: shown.toISOString() },
-          shown.toLocaleString(undefined, { dateStyle: 'long', timeStyle: 'medium' }),
-        ),
-        frozen && span({ class: 'tag warn' }, 'Frozen'),
-        span({ class: 'note' }, offset(ahead) || (!frozen && 'Real time')),
-      ),
+      differing
+        ? h(ClockNotice, { account: DEFAULT_ACCOUNTS })
+        : p(
+            { class: 'now' },
+            time(
+              { datetime: shown.toISOString() },
+              shown.toLocaleString(undefined, { dateStyle: 'long', timeStyle: 'medium' }),
+            ),
+            frozen && span({ class: 'tag warn' }, 'Frozen'),
+            span({ class: 'note' }, offset(ahead) || (!frozen && 'Real time')),
+          ),
       !server.readOnly &&
         div(
           { class: 'filters' },
-          STEPS.map(([by, label]) => button({ type: 'button', onClick: () => this.advance(by).catch(report) }, label)),
+          STEPS.map(([by, label]) => h(Action, { label, run: () => this.advance(by) })),
           h(
             Form,
-            { kind: 'inline', action: 'Advance', submit: ({ by }) => this.advance(by) },
+            { kind: 'inline', action: 'Advance', labels: { by: 'Advance by' }, submit: ({ by }) => this.advance(by) },
             input({
               name: 'by',
               class: 'short',
@@ -106,11 +104,11 @@ export class ClockSection extends Component {
               autocomplete: 'off',
             }),
           ),
-          frozen
-            ? button({ type: 'button', onClick: this.move('POST', '/clock/resume') }, 'Resume')
-            : button({ type: 'button', onClick: this.move('POST', '/clock/freeze') }, 'Freeze'),
-          (frozen || offset(ahead)) &&
-            button({ type: 'button', onClick: this.move('DELETE', '/clock') }, 'Back to real time'),
+          frozen || differing?.some((clock) => clock.frozen)
+            ? h(Action, { label: 'Resume', run: () => this.move('POST', '/clock/resume') })
+            : h(Action, { label: 'Freeze', run: () => this.move('POST', '/clock/freeze') }),
+          (frozen || offset(ahead) || differing) &&
+            h(Action, { label: 'Back to real time', run: () => this.move('DELETE', '/clock') }),
         ),
       due && p({ class: 'note', role: 'status' }, happened(due)),
     );

@@ -12,6 +12,13 @@ const MAX_CHARACTERS = 90;
 const MAX_SUGGESTED = 30;
 const LEAVING = ['pointerdown', 'focusin'];
 
+/** Accepts a path as people type it, such as `$.items[0].sku`. */
+export const fieldPath = (typed) =>
+  typed
+    .trim()
+    .replace(/\[(\d+)]/g, '.$1')
+    .replace(/^\$?\./, '');
+
 /**
  * The paths of the JSON fields that the address shows as columns, as in `?columns=customer.id,total`.
  *
@@ -129,7 +136,7 @@ export class ColumnChooser extends Component {
   }
 
   add(typed) {
-    const path = typed.value.trim().replace(/^\$\.|,/g, '');
+    const path = fieldPath(typed.value).replaceAll(',', '');
     if (path) {
       this.setState(({ offered = [] }) => ({ offered: [...new Set([...offered, path])] }));
       this.show(path, true);

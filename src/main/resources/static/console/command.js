@@ -12,14 +12,29 @@ export function queueAddress({ api, account, key, attributes }) {
     : { kind: 'URL', text: `${SERVER}/${api === 'SQS' ? account : 'queues'}/${key}` };
 }
 
+/** A template tag for shell commands. The shell reads each value as one word, and interprets nothing in it. */
+export function shell(texts, ...values) {
+  const quoted = (value) => (/^[\w%:./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`);
+  return String.raw({ raw: texts }, ...values.map(quoted));
+}
+
+/** The start of an AWS CLI command for this server. */
+export function sqsCommand(operation, region) {
+  return (
+    'AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x ' +
+    shell`aws sqs ${operation} --region ${region} --endpoint-url ${SERVER}`
+  );
+}
+
 /**
  * A shell command that posts to OCI Queue.
  *
  * @param {string} path below that of the queues
- * @param {object} body must contain no single quote
+ * @param {object} body
  */
 export function ociCommand(path, body) {
-  return `curl ${SERVER}/20210201/queues${path} -H 'Content-Type: application/json' -d '${JSON.stringify(body)}'`;
+  const url = `${SERVER}/20210201/queues${path}`;
+  return shell`curl ${url} -H 'Content-Type: application/json' -d ${JSON.stringify(body)}`;
 }
 
 /**
@@ -30,7 +45,8 @@ export function ociCommand(path, body) {
  * @param {Queue} queue
  * @param {Message} message
  */
-export function sendCommand(queue, { body, attributes, messageGroup, deduplicationId }) {
+export function sendCommand(queue, { body, attributes, messageGroup, deduplicationId, systemAttributes }) {
+  const trace = systemAttributes?.AWSTraceHeader;
   const input = {
     QueueUrl: queueAddress(queue).text,
     MessageBody: body,
@@ -44,12 +60,10 @@ export function sendCommand(queue, { body, attributes, messageGroup, deduplicati
           ]),
         )
       : undefined,
+    MessageSystemAttributes: trace && { AWSTraceHeader: { DataType: 'String', StringValue: trace } },
   };
-  return (
-    `AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x aws sqs send-message --region ${queue.region}` +
-    ` --endpoint-url ${SERVER}` +
-    ` --cli-input-json '${JSON.stringify(input).replace(/['\x7f-\x9f\u2028\u2029]/g, escaped)}'`
-  );
+  const json = JSON.stringify(input).replace(/['\x7f-\x9f\u2028\u2029]/g, escaped);
+  return sqsCommand('send-message', queue.region) + shell` --cli-input-json ${json}`;
 }
 
 function escaped(character) {

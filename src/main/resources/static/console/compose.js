@@ -1,34 +1,18 @@
-import { Component, createRef } from './preact.module.js';
+import { Component, createRef, h } from './preact.module.js';
 import { QueueApi } from './api.js';
-import { content, decoded, encoded } from './body.js';
+import { decoded, encoded } from './body.js';
 import { closeLink, mark, reveal, tags } from './elements.js';
-import { size } from './format.js';
+import { Form } from './form.js';
 import { indented } from './json.js';
+import { readMessage } from './message.js';
+import { attributeFields, description, MESSAGE_LABELS, newId, textField } from './message-fields.js';
+import { Query } from './query.js';
 import { formatReason } from './reasons.js';
 import { ownerOf, queueRecipients, recipientName, recipients } from './recipients.js';
 import { address, IMPORT } from './route.js';
+import { groupWords } from './states.js';
 
-const {
-  a,
-  article,
-  button,
-  div,
-  fieldset,
-  form,
-  h2,
-  header,
-  input,
-  label,
-  legend,
-  li,
-  ol,
-  option,
-  p,
-  select,
-  small,
-  span,
-  textarea,
-} = tags;
+const { a, article, button, div, fieldset, h2, header, input, label, legend, li, ol, p, small, span } = tags;
 
 /** What to know before resending a dead letter, by its cause. */
 const CAUTIONS = {
@@ -53,17 +37,41 @@ const ORIGINALS = {
 };
 
 /**
+ * Sends a message. The address may name another one to begin with, and `seen` is that one as it was last shown.
+ *
+ * @extends {Component<QueueProps & { seen?: Message }>}
+ */
+export class ComposePanel extends Component {
+  /** @type {Query<Message | undefined>} */
+  original = new Query(this, (before) => {
+    const { route, seen } = this.props;
+    return route.filters.from ? readMessage(this.props, route.filters.from, before ?? seen) : undefined;
+  });
+
+  render() {
+    const { queue, route } = this.props;
+    const { from, ...filters } = route.filters;
+    const original = this.original.data;
+    const title = from ? 'Edit and resend' : 'Send a message';
+    return article(
+      { class: 'message', tabindex: -1, 'aria-label': title },
+      header(h2(title), closeLink(address({ queue, filters }))),
+      !from && p(a({ href: address({ queue, message: IMPORT, filters }) }, 'Import a file instead')),
+      from && !original ? this.original.notice() : h(ComposeForm, { ...this.props, original }),
+    );
+  }
+}
+
+/**
  * @typedef {{
  *   body: string,
  *   attributes: Schemas['Attribute'][],
  *   isEncoded: boolean,
  *   deduplicationId: string,
  *   isDirected: boolean,
- *   original?: Message,
- *   toSource?: boolean,
- *   replaces?: boolean,
+ *   toSource: boolean,
+ *   replaces: boolean,
  *   isReplaced?: boolean,
- *   sending?: boolean,
  *   problem?: string,
  *   outcomes?: Schemas['GroupOutcome'][],
  *   sent?: Schemas['SendResult'] & { original?: string, source: Queue, isDirected: boolean },
@@ -71,58 +79,45 @@ const ORIGINALS = {
  */
 
 /**
- * Sends a message with everything that the queue's API knows. The address may name another one to begin with, which can
- * be deleted as soon as the new one is stored.
+ * The fields that the queue's API knows. The original can be deleted as soon as the new message is stored.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'group' | 'changed'>, ComposeState>}
+ * @extends {Component<QueueProps & { original?: Message }, ComposeState>}
  */
-export class ComposePanel extends Component {
+class ComposeForm extends Component {
   /** @type {ComposeState} */
-  state = {
-    body: '',
-    attributes: [],
-    isEncoded: this.props.queue.api === 'MNS',
-    isDirected: Boolean(this.props.route.filters.from),
-    ...this.ids(),
-  };
+  state = this.initialState();
+  /** A receive changes the key, and the server then refuses to replace the original. */
+  originalKey = this.props.original?.key;
   first = createRef();
 
   componentDidMount() {
-    const { from } = this.props.route.filters;
-    from ? this.edit(from) : this.first.current.focus();
+    this.first.current.focus();
   }
 
-  /** Fills the form with a message. */
-  async edit(key) {
-    const {
-      api,
-      queue,
-      route: { filters },
-    } = this.props;
-    try {
-      const message = await api.get(`/messages/${encodeURIComponent(key)}`, { group: filters.group });
-      const text = decoded(message.body);
-      const isDead = Boolean(message.deadLetterSource || this.props.group.deadLettersOf);
-      const isThere = message.state !== 'gone';
-      this.setState({
-        ...Object.fromEntries(queue.messageFields.map((name) => [name, message[name]])),
-        ...this.ids(message),
-        body: queue.api === 'MNS' && text !== undefined ? text : message.body,
-        isEncoded: queue.api === 'MNS' && text !== undefined,
-        attributes: message.attributes ?? [],
-        original: isThere ? message : undefined,
-        toSource: isDead && isThere,
-        replaces: isDead && isThere,
-      });
-      this.first.current?.focus();
-    } catch (failure) {
-      this.setState({ problem: failure.message });
-    }
+  initialState() {
+    const { queue, group, original } = this.props;
+    const { body = '', attributes = [], deadLetterSource } = original ?? {};
+    const text = queue.api !== 'MNS' ? undefined : original ? decoded(body) : '';
+    const isDead = Boolean(original && (deadLetterSource || group.deadLettersOf));
+    return {
+      ...Object.fromEntries(queue.messageFields.map((name) => [name, original?.[name]])),
+      ...this.ids(),
+      body: text ?? body,
+      isEncoded: text !== undefined,
+      attributes,
+      isDirected: Boolean(original),
+      toSource: isDead,
+      replaces: isDead,
+    };
+  }
+
+  replaces() {
+    return this.state.replaces && this.props.original.state !== 'gone';
   }
 
   /** Without content-based deduplication, each message needs an ID of its own. So does one that is sent again. */
-  ids(original) {
-    const { queue } = this.props;
+  ids() {
+    const { queue, original } = this.props;
     const isNeeded = queue.messageFields.includes('deduplicationId') && (original || !deduplicatesByBody(queue));
     return { deduplicationId: isNeeded ? newId() : '' };
   }
@@ -142,76 +137,45 @@ export class ComposePanel extends Component {
     };
   }
 
-  send = async (event) => {
-    event.preventDefault();
-    this.setState({ sending: true, sent: undefined, problem: undefined, outcomes: undefined });
-    const {
-      api,
-      queue,
-      group,
-      route: { filters },
-      changed,
-    } = this.props;
-    const { original, toSource, replaces } = this.state;
-    const isDirected = replaces || this.state.isDirected;
-    try {
-      const source = toSource && original.deadLetterSource ? { ...queue, key: original.deadLetterSource } : queue;
-      /** @type {Schemas['SendResult'] & { original?: string }} */
-      const sent = replaces
-        ? await api.request(
-            'POST',
-            `/messages/${original.key}/replace`,
-            { group: filters.group, toSource },
-            this.message(),
-          )
-        : await new QueueApi(source).request(
-            'POST',
-            '/messages',
-            { group: isDirected ? group.name : '' },
-            this.message(),
-          );
-      this.setState({
-        sending: false,
-        outcomes: sent.consumerGroups,
-        ...(sent.stored ? { sent: { ...sent, source, isDirected }, ...this.ids(original) } : { problem: sent.problem }),
-      });
-      if (sent.original === 'deleted') {
-        this.setState({ replaces: false, isReplaced: true });
-      }
-      changed();
-    } catch (failure) {
-      this.setState({ sending: false, problem: failure.message });
-    }
-  };
-
-  sendByKey = (event) => {
-    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
-      event.preventDefault();
-      event.currentTarget.requestSubmit();
-    }
+  send = async () => {
+    const { api, queue, group, original } = this.props;
+    const { toSource } = this.state;
+    const isDirected = this.replaces() || this.state.isDirected;
+    const source = toSource && original.deadLetterSource ? { ...queue, key: original.deadLetterSource } : queue;
+    this.setState({ sent: undefined, problem: undefined, outcomes: undefined });
+    /** @type {Schemas['SendResult'] & { original?: string }} */
+    const sent = await (this.replaces()
+      ? api.request('POST', `/messages/${this.originalKey}/replace`, { group: group.name, toSource }, this.message())
+      : new QueueApi(source).request(
+          'POST',
+          '/messages',
+          { group: isDirected ? group.name : undefined },
+          this.message(),
+        ));
+    this.setState({
+      outcomes: sent.consumerGroups,
+      ...(sent.stored ? { sent: { ...sent, source, isDirected }, ...this.ids() } : { problem: sent.problem }),
+    });
+    sent.original === 'deleted' && this.setState({ replaces: false, isReplaced: true });
   };
 
   render() {
-    const { queue, route } = this.props;
-    const { body, isEncoded, sending, sent, problem, outcomes } = this.state;
-    const { from, ...filters } = route.filters;
-    const title = from ? 'Edit and resend' : 'Send a message';
-    return article(
-      { class: 'message', tabindex: -1, 'aria-label': title },
-      header(h2(title), closeLink(address({ queue, filters }))),
-      !from && p(a({ href: address({ queue, message: IMPORT, filters }) }, 'Import a file instead')),
-      form(
-        { class: 'compose', onSubmit: this.send, onKeyDown: this.sendByKey },
+    const { queue, original } = this.props;
+    const { body, isEncoded, sent, problem, outcomes } = this.state;
+    return [
+      h(
+        Form,
+        {
+          kind: 'compose',
+          action: 'Send',
+          labels: MESSAGE_LABELS,
+          submit: this.send,
+          disabled: Boolean(original && sent),
+          outcome: sent && this.confirmation(),
+        },
         label(
           'Body',
-          textarea({
-            value: body,
-            rows: 10,
-            spellcheck: false,
-            dir: 'auto',
-            ref: this.first,
-            onInput: (event) => this.change({ body: event.target.value }),
-          }),
+          textField(body, (text) => this.change({ body: text }), { rows: 10, dir: 'auto', ref: this.first }),
         ),
         div(
           { class: 'under' },
@@ -236,19 +200,25 @@ export class ComposePanel extends Component {
         ),
         this.destination(),
         this.recipients(),
-        CAUTIONS[this.state.original?.cause?.kind] && p({ class: 'alarm' }, CAUTIONS[this.state.original.cause.kind]),
+        original && this.cautions().map((text) => p({ class: 'alarm' }, text)),
         problem && p({ class: 'alarm', role: 'alert', ref: reveal }, problem),
-        p(
-          { class: 'actions' },
-          button({ type: 'submit', class: 'main', disabled: sending || (from && sent), title: 'Ctrl + Enter' }, 'Send'),
-          sent && this.confirmation(),
-        ),
       ),
       div(
         { role: 'status' },
         outcomes && ol({ class: 'life outcomes', 'aria-label': 'Consumer groups', ref: reveal }, outcomes.map(outcome)),
       ),
-    );
+    ];
+  }
+
+  /** Says how resending the original may have another effect than expected. */
+  cautions() {
+    const { queue, original } = this.props;
+    return [
+      original.state === 'gone' && !this.state.isReplaced && whereabouts(original),
+      CAUTIONS[original.cause?.kind],
+      queue.fifo &&
+        `The copy goes to the end of its ${groupWords(queue.api).one}, behind the messages that are already there.`,
+    ].filter(Boolean);
   }
 
   /** Confirms that the message was sent, and links to it. */
@@ -267,18 +237,19 @@ export class ComposePanel extends Component {
 
   /** Lets the user choose the destination of an edited message, and whether to delete the original. */
   destination() {
-    const { original, toSource, replaces, isReplaced } = this.state;
-    const { name } = this.props.queue;
+    const { original, queue } = this.props;
+    const { toSource, replaces, isReplaced } = this.state;
     const { deadLetterSource } = original ?? {};
+    const isThere = original && original.state !== 'gone' && !isReplaced;
     return (
-      original &&
+      (deadLetterSource || isThere) &&
       fieldset(
         { class: 'destination' },
         deadLetterSource && legend('Destination'),
         deadLetterSource &&
           [
             [true, `Source queue (${deadLetterSource})`],
-            [false, `This queue (${name})`],
+            [false, `This queue (${queue.name})`],
           ].map(([value, title]) =>
             label(
               { class: 'check' },
@@ -291,7 +262,7 @@ export class ComposePanel extends Component {
               title,
             ),
           ),
-        !isReplaced &&
+        isThere &&
           label(
             { class: 'check' },
             input({
@@ -307,8 +278,9 @@ export class ComposePanel extends Component {
 
   /** A replacement always goes to the original's consumer group alone. */
   recipients() {
-    const { queue, group } = this.props;
-    const { original, toSource, replaces, isDirected } = this.state;
+    const { queue, group, original } = this.props;
+    const { toSource, isDirected } = this.state;
+    const replaces = this.replaces();
     const choose = replaces ? undefined : (value) => this.change({ isDirected: value });
     return toSource && original.deadLetterSource
       ? queueRecipients([original.deadLetterSource])
@@ -339,6 +311,15 @@ export class ComposePanel extends Component {
   }
 }
 
+/** @param {Message} gone */
+function whereabouts({ history = [] }) {
+  const endings = { deleted: 'was deleted', expired: 'has expired', purged: 'was purged', redriven: 'was redriven' };
+  const { type, deadLetterQueue } = history.findLast((event) => event.type in endings || event.deadLetterQueue) ?? {};
+  const fate =
+    endings[type] ?? (deadLetterQueue ? `is now a dead letter in ${deadLetterQueue}` : 'has left this queue');
+  return `The original ${fate}. Sending adds a copy.`;
+}
+
 /** @param {Queue} queue */
 function deduplicatesByBody({ attributes }) {
   return attributes.ContentBasedDeduplication === 'true' || attributes.isContentBasedDedupEnabled === 'TRUE';
@@ -356,73 +337,4 @@ function outcome({ name, displayName, reason }) {
     span({ class: `happening ${state}` }, mark(state), label),
     div(displayName, reason && div({ class: 'note' }, formatReason(reason))),
   );
-}
-
-/** The fields for the attributes of a message. `change` gets an object with the new `attributes`. */
-export function attributeFields(attributes, types, change) {
-  const changeOne = (i, changes) =>
-    change({ attributes: attributes.map((each, j) => (i === j ? { ...each, ...changes } : each)) });
-  const last = attributes.length;
-  return fieldset(
-    legend('Attributes'),
-    attributes.map(({ name, type, value }, i) =>
-      div(
-        { class: 'attribute', key: i },
-        input({
-          type: 'text',
-          placeholder: 'Name',
-          'aria-label': `Attribute ${i + 1} name`,
-          value: name,
-          spellcheck: false,
-          onInput: (event) => changeOne(i, { name: event.target.value }),
-        }),
-        types.length > 0 &&
-          select(
-            {
-              'aria-label': `Attribute ${i + 1} type`,
-              value: type,
-              onChange: (event) => changeOne(i, { type: event.target.value }),
-            },
-            [...new Set([...types, type])].map((each) => option({ value: each }, each)),
-          ),
-        input({
-          type: 'text',
-          placeholder: /^binary/i.test(type) ? 'Base64 value' : 'Value',
-          'aria-label': `Attribute ${i + 1} value`,
-          value,
-          spellcheck: false,
-          onInput: (event) => changeOne(i, { value: event.target.value }),
-        }),
-        button(
-          {
-            type: 'button',
-            class: 'quiet',
-            'aria-label': `Remove attribute ${i + 1}`,
-            title: 'Remove',
-            onClick: () => change({ attributes: attributes.filter((_, j) => i !== j) }),
-          },
-          '×',
-        ),
-      ),
-    ),
-    button(
-      {
-        type: 'button',
-        class: 'quiet add',
-        onClick: () => change({ attributes: [...attributes, { name: '', type: types[0], value: '' }] }),
-      },
-      last ? '+ Add another' : '+ Add an attribute',
-    ),
-  );
-}
-
-export function newId() {
-  return Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
-/** Names the format of a body, so that the user notices invalid JSON before sending it. */
-export function description(body) {
-  const { kind } = content(body);
-  const isBroken = kind === 'Text' && /^\s*[{[]/.test(body);
-  return `${isBroken ? 'Invalid JSON' : kind} · ${size(new TextEncoder().encode(body).length)}`;
 }

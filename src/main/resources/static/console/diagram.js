@@ -1,8 +1,9 @@
 import { Component, h } from './preact.module.js';
-import { get, Live } from './api.js';
+import { get } from './api.js';
 import { mark, SearchField, staleCountsNotice, tags } from './elements.js';
 import { count, rate, Rates } from './format.js';
 import { components, layout, loadLayout } from './layout.js';
+import { Query } from './query.js';
 import { address, filter } from './route.js';
 import { capitalized, groupWords, sharedStateNames, stateNames } from './states.js';
 
@@ -10,7 +11,6 @@ const { a, defs, div, h1, h2, li, marker, p, path, section, small, span, svg, ul
 
 /** @typedef {Schemas['DiagramNode']} Node */
 /** @typedef {Schemas['DiagramEdge'] & { label: string }} Edge */
-/** @typedef {{ diagram?: Schemas['Diagram'], failure?: string }} DiagramState */
 
 const KINDS = {
   topic: ['Topic', 'M8 8h.01M5.2 5.2a4 4 0 0 0 0 5.6M10.8 5.2a4 4 0 0 1 0 5.6M3 3a7 7 0 0 0 0 10M13 3a7 7 0 0 1 0 10'],
@@ -32,11 +32,10 @@ const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], A
  * How topics, queues, consumer groups, dead-letter queues and functions are connected, and how many messages are in
  * each.
  *
- * @extends {Component<{ filters: Filters }, DiagramState>}
+ * @extends {Component<{ filters: Filters }>}
  */
 export class DiagramScreen extends Component {
-  /** @type {DiagramState} */
-  state = {};
+  flow = new Query(this, () => this.load(), { key: () => this.props.filters, keeps: true });
   rates = new Rates();
   /** @type {Map<string, ReturnType<typeof layout>>} */
   layouts = new Map();
@@ -45,41 +44,24 @@ export class DiagramScreen extends Component {
   componentDidMount() {
     document.title = 'Diagram · Polyqueue';
     NARROW.addEventListener('change', this.turn);
-    this.live = new Live(() => this.load());
   }
 
   componentWillUnmount() {
     NARROW.removeEventListener('change', this.turn);
-    this.live?.stop();
-  }
-
-  componentDidUpdate({ filters }) {
-    if (filters !== this.props.filters) {
-      this.load();
-    }
   }
 
   async load() {
-    const { filters } = this.props;
-    try {
-      const [diagram] = await Promise.all([
-        get('/diagram', { search: filters.search, account: filters.account }),
-        loadLayout(),
-      ]);
-      if (filters === this.props.filters) {
-        this.rates.add(
-          Object.fromEntries(diagram.nodes.filter((node) => node.queue).map(({ id, queue }) => [id, queue.sent])),
-        );
-        this.setState({ diagram, failure: undefined });
-      }
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
+    const { search, account } = this.props.filters;
+    const [diagram] = await Promise.all([get('/diagram', { search, account }), loadLayout()]);
+    this.rates.add(
+      Object.fromEntries(diagram.nodes.filter((node) => node.queue).map(({ id, queue }) => [id, queue.sent])),
+    );
+    return diagram;
   }
 
   render() {
     const { search = '' } = this.props.filters;
-    const { diagram, failure } = this.state;
+    const diagram = this.flow.data;
     return [
       div(
         { class: 'heading' },
@@ -94,7 +76,7 @@ export class DiagramScreen extends Component {
           }),
         ),
       ),
-      failure && !diagram && p({ class: 'empty', role: 'alert' }, failure),
+      this.flow.notice(),
       diagram?.total === 0 &&
         div(
           { class: 'empty' },

@@ -1,17 +1,26 @@
-import { Component, createRef, h, render } from './preact.module.js';
+import { Component, h, render } from './preact.module.js';
+import { ignoreSecondClick } from './change.js';
 import { tags } from './elements.js';
+import { Form } from './form.js';
+import { Query } from './query.js';
 
-const { button, dialog, form, h2, input, label, p, strong } = tags;
+/** @import { ComponentChildren } from './preact.module.js' */
+
+const { dialog, h2, input, label, p, strong } = tags;
 
 /**
  * @typedef {object} Asked
  * @property {string} title
- * @property {string} text
+ * @property {string} [text]
  * @property {string} [warning] follows the text, and stands out
+ * @property {ComponentChildren} [details] follow the warning, and may have fields
  * @property {string} action what the button says
  * @property {string} [name] must be typed first, if given
  * @property {boolean} [isDangerous] whether something is lost; by default, if a name must be typed
- * @property {() => Promise<unknown>} run does it
+ * @property {(values: any) => unknown} [run] does it. Without it, the button is disabled
+ * @property {(before: any) => Promise<Partial<Asked> & { isPartial?: boolean }>} [lookUp] finds the rest of the
+ *   question while the dialog is open. It is repeated for as long as its result is partial
+ * @property {() => void} [declined] called if the dialog closes without `run` having been tried
  */
 
 /**
@@ -20,89 +29,84 @@ const { button, dialog, form, h2, input, label, p, strong } = tags;
  * @param {Asked} question
  */
 export function ask(question) {
-  showDialog((close) => h(Question, { ...question, close }));
+  showDialog('question', (close) => h(Question, { ...question, close }));
 }
 
 /**
- * Shows a dialog above the page, and returns the focus to where it was when the dialog closes.
+ * Shows a dialog above the page, unless one is open. It closes when the page changes, and returns the focus.
  *
- * @param {(close: () => void) => import('./preact.module.js').ComponentChild} create
+ * @param {string} heading the ID of its heading
+ * @param {(close: () => void) => ComponentChildren} content
  */
-export function showDialog(create) {
+export function showDialog(heading, content) {
+  if (document.querySelector('dialog')) {
+    return;
+  }
   const focused = document.activeElement;
   const container = document.body.appendChild(document.createElement('div'));
-  render(
-    create(() => {
+  const close = () => {
+    if (container.isConnected) {
+      ignoreSecondClick();
+      removeEventListener('hashchange', close);
       render(null, container);
       container.remove();
       focused instanceof HTMLElement && focused.focus({ preventScroll: true });
-    }),
-    container,
-  );
-}
-
-/** @typedef {{ typed: string, running?: boolean, failure?: string }} QuestionState */
-
-/**
- * @extends {Component<Asked & { close: () => void }, QuestionState>}
- */
-class Question extends Component {
-  /** @type {QuestionState} */
-  state = { typed: '' };
-  dialog = createRef();
-
-  componentDidMount() {
-    this.dialog.current.showModal();
-  }
-
-  answer = async (event) => {
-    event.preventDefault();
-    this.setState({ running: true });
-    try {
-      await this.props.run();
-      this.props.close();
-    } catch (failure) {
-      this.setState({ running: false, failure: failure.message });
     }
   };
+  ignoreSecondClick();
+  addEventListener('hashchange', close);
+  render(dialog({ onClose: close, 'aria-labelledby': heading }, content(close)), container);
+  container.querySelector('dialog').showModal();
+}
+
+/** @extends {Component<Asked & { close: () => void }, { typed: string }>} */
+class Question extends Component {
+  state = { typed: '' };
+  isTried = false;
+  found = new Query(this, (before) => (before && !before.isPartial ? before : (this.props.lookUp?.(before) ?? {})), {
+    every: (found) => (found?.isPartial ? 300 : Infinity),
+  });
+
+  componentWillUnmount() {
+    this.isTried || this.found.data?.declined?.();
+  }
 
   render() {
-    const { title, text, warning, name, action, isDangerous = name, close } = this.props;
-    const { typed, running, failure } = this.state;
-    return dialog(
-      { ref: this.dialog, onClose: close, 'aria-labelledby': 'question' },
-      form(
-        { onSubmit: this.answer },
-        h2({ id: 'question' }, title),
-        p(text),
-        warning && p({ class: 'alarm' }, warning),
-        name &&
-          label(
-            'Type ',
-            strong(name),
-            ' to confirm',
-            input({
-              type: 'text',
-              autocomplete: 'off',
-              spellcheck: false,
-              value: typed,
-              onInput: (event) => this.setState({ typed: event.target.value }),
-            }),
-          ),
-        failure && p({ class: 'alarm', role: 'alert' }, failure),
-        p(
-          { class: 'actions' },
-          button({ type: 'button', onClick: close }, 'Cancel'),
-          button(
-            {
-              type: 'submit',
-              class: isDangerous ? 'danger main' : 'main',
-              disabled: running || (name && typed !== name),
-            },
-            action,
-          ),
+    const { data, refusal, isLost } = this.found;
+    const { title, text, warning, details, name, action, isDangerous = name, run, close } = { ...this.props, ...data };
+    const { typed } = this.state;
+    const problem = refusal?.message ?? (isLost && 'The server is not responding. Retrying…');
+    return h(
+      Form,
+      {
+        action,
+        isDangerous: Boolean(isDangerous),
+        disabled: !run || Boolean(this.props.lookUp && !data) || Boolean(name && typed !== name),
+        submit: (values) => {
+          this.isTried = true;
+          return run(values);
+        },
+        done: close,
+        cancel: close,
+      },
+      h2({ id: 'question' }, title),
+      p({ role: 'status' }, text ?? (!problem && 'Checking…')),
+      warning && p({ class: 'alarm' }, warning),
+      details,
+      problem && p({ class: 'alarm', role: 'alert' }, problem),
+      name &&
+        label(
+          'Type ',
+          strong(name),
+          ' to confirm',
+          input({
+            type: 'text',
+            autocomplete: 'off',
+            spellcheck: false,
+            value: typed,
+            onInput: (event) => this.setState({ typed: event.target.value }),
+          }),
         ),
-      ),
     );
   }
 }

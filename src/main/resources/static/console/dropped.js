@@ -3,46 +3,29 @@ import { get, server } from './api.js';
 import { mark, tags } from './elements.js';
 import { addressInTail } from './entries.js';
 import { messages } from './format.js';
+import { ONCE, Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
 const { a, div, p } = tags;
 
-/** @typedef {{ latest?: Schemas['TailEntry'] }} DroppedState */
-
 /**
  * Says that a queue has lost messages because no consumer group selected them. With the test tools, it gives the latest
  * reason.
  *
- * @extends {Component<Pick<QueueProps, 'queue'>, DroppedState>}
+ * @extends {Component<Pick<QueueProps, 'queue'>>}
  */
 export class DroppedNotice extends Component {
-  /** @type {DroppedState} */
-  state = {};
+  latest = new Query(this, () => this.load(), { ...ONCE, key: () => this.props.queue.dropped, keeps: true });
 
-  componentDidMount() {
-    this.load();
-  }
-
-  componentDidUpdate({ queue }) {
-    if (queue.dropped !== this.props.queue.dropped) {
-      this.load();
-    }
-  }
-
-  async load() {
+  load() {
     const { api, account, region, key } = this.props.queue;
-    if (server.testTools) {
-      const page = await get('/tail', { type: 'dropped', api, account, region, queue: key, limit: 1 }).catch(
-        () => undefined,
-      );
-      this.setState({ latest: page?.entries[0] });
-    }
+    return server.testTools ? get('/tail', { type: 'dropped', api, account, region, queue: key, limit: 1 }) : undefined;
   }
 
   render() {
     const { queue } = this.props;
-    const { latest } = this.state;
+    const latest = this.latest.data?.entries[0];
     return div(
       { class: 'notice dropped' },
       p(

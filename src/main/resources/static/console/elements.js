@@ -92,6 +92,10 @@ export class SearchField extends Component {
     }
   }
 
+  componentWillUnmount() {
+    clearTimeout(this.timer);
+  }
+
   typed = (event) => {
     const text = event.target.value;
     this.setState({ text });
@@ -134,6 +138,10 @@ export function unseenHead(name, kind = '') {
 /** The link that closes a side panel. The Escape key follows it too. */
 export function closeLink(href) {
   return a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close', href }, '×');
+}
+
+export function dismissButton(onClick, title = 'Dismiss') {
+  return button({ type: 'button', class: 'quiet', 'aria-label': title, title, onClick }, '×');
 }
 
 /** A text to copy, such as a command. */

@@ -5,47 +5,28 @@ import { closeLink, copyButton, tags } from './elements.js';
 import { eventName, isGroupsDeadLetterQueue, moment, result, sourceName } from './entries.js';
 import { count } from './format.js';
 import { focusPanel } from './keys.js';
+import { ONCE, Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
 import { capitalized, groupWords } from './states.js';
 
 const { a, article, dd, div, dl, dt, h2, header, li, ol, p, span } = tags;
 
-/** @typedef {{ message?: Schemas['PastMessage'], failure?: string }} EntryState */
-
 /**
- * Everything about an event or a request of the tail.
+ * Everything about an event or a request of the tail. `latest` is the number of the same message's latest event.
  *
- * @extends {Component<{ entry: Schemas['TailEntry'], filters: Filters, latest: number }, EntryState>}
+ * @extends {Component<{ entry: Schemas['TailEntry'], filters: Filters, latest: number }>}
  */
 export class EntryPanel extends Component {
-  /** @type {EntryState} */
-  state = {};
+  message = new Query(this, () => this.load(), { ...ONCE, key: () => this.props.latest, keeps: true });
 
   componentDidMount() {
-    this.load();
     focusPanel();
   }
 
-  /** `latest` is the number of the latest event of the same message. */
-  componentDidUpdate({ latest }) {
-    if (latest !== this.props.latest) {
-      this.load();
-    }
-  }
-
-  async load() {
+  load() {
     const { event, messageId } = this.props.entry;
-    if (messageId) {
-      try {
-        this.setState({
-          message: await get('/tail/message', { id: messageId, account: event.account }),
-          failure: undefined,
-        });
-      } catch (failure) {
-        this.setState({ failure: failure.message });
-      }
-    }
+    return messageId ? get('/tail/message', { id: messageId, account: event.account }) : undefined;
   }
 
   render() {
@@ -69,13 +50,13 @@ export class EntryPanel extends Component {
       entry: { messageId, number },
       filters,
     } = this.props;
-    const { message, failure } = this.state;
+    const { data: message, refusal } = this.message;
     const { api, account, region, queue, queueKey, topic, visibleAt, time } = event;
     const attributes = Object.entries(message?.attributes ?? {});
     const group = isGroupsDeadLetterQueue(event) ? queue : undefined;
     return [
       messageId && p({ class: 'note id' }, messageId, copyButton(messageId, 'Copy ID')),
-      failure && p({ class: 'note', role: 'alert' }, failure),
+      refusal && p({ class: 'note', role: 'alert' }, refusal.message),
       message &&
         (message.body === undefined
           ? p({ class: 'note' }, 'The body is not available because the message is older than the server’s history.')

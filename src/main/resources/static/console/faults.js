@@ -1,11 +1,13 @@
 import { Component, h } from './preact.module.js';
-import { server } from './api.js';
+import { request, server } from './api.js';
+import { Action } from './change.js';
 import { Form } from './form.js';
 import { tags, unseenHead } from './elements.js';
 import { deadLetterQueueName } from './entries.js';
 import { count } from './format.js';
+import { capitalized } from './states.js';
 
-const { button, code, datalist, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
+const { code, datalist, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
 
 /** The effects of a fault, each with its label in the form, its text in the list and its default value. */
 const EFFECTS = {
@@ -17,24 +19,27 @@ const EFFECTS = {
   reorder: { choice: 'reorders messages', text: () => 'Returns messages out of order' },
 };
 
-/** @typedef {{ effect: string }} FaultsState */
+const PERCENT = new Intl.NumberFormat(undefined, { style: 'percent', maximumSignificantDigits: 6 });
+const TOPIC_ACTION = /Publish|Topic|subscri/i;
+const LABELS = { delay: 'Delay', times: 'Times', entries: 'Entries', action: 'Action', error: 'Error' };
+
+/** @typedef {{ effect: string, target: string }} FaultsState */
 
 /**
  * Requests that are made to fail.
  *
  * @extends {Component<{
  *   faults: ToolSchemas['FaultView'][],
- *   names: { actions: string[], errors: string[] },
- *   change: Function,
- *   act: Function,
+ *   apis: Schemas['Api'][],
+ *   account?: string,
  * }, FaultsState>}
  */
 export class FaultsSection extends Component {
   /** @type {FaultsState} */
-  state = { effect: 'error' };
+  state = { effect: 'error', target: 'queue' };
 
-  add = async ({ action, queue, value, entries, times }) => {
-    const { effect } = this.state;
+  add = async ({ action, name, value, entries, times }) => {
+    const { effect, target } = this.state;
     const happens =
       effect === 'error'
         ? { error: value || true, ...(entries && { entries: Number(entries) }) }
@@ -43,17 +48,22 @@ export class FaultsSection extends Component {
           : effect === 'duplicate' || effect === 'reorder'
             ? { [effect]: true }
             : { drop: effect };
-    await this.props.change('POST', '/faults', {
-      ...(action && { action }),
-      ...(queue && { queue }),
-      ...happens,
-      times: Number(times),
-      expiresIn: '1h',
-    });
+    await request(
+      'POST',
+      '/faults',
+      { account: this.props.account },
+      {
+        ...(action && { action }),
+        ...(name && { [target]: name }),
+        ...happens,
+        times: Number(times),
+        expiresIn: '1h',
+      },
+    );
   };
 
   render() {
-    const { faults, names } = this.props;
+    const { faults } = this.props;
     return section(
       h2('Faults'),
       faults.length === 0 &&
@@ -71,56 +81,61 @@ export class FaultsSection extends Component {
           ),
           tbody(faults.map((fault) => this.row(fault))),
         ),
-      !server.readOnly && this.form(names),
+      !server.readOnly && this.form(),
     );
   }
 
   /** @param {ToolSchemas['FaultView']} fault */
   row(fault) {
-    const { act } = this.props;
+    const { account } = this.props;
     return tr(
       { key: fault.id },
-      td(fault.action ?? 'Any', fault.queue && [' on ', code(queueName(fault))]),
+      td(fault.action ?? 'Any', targetOf(fault)),
       td(EFFECTS[effectOf(fault)].text(fault), fault.delay && effectOf(fault) !== 'delay' && ` after ${fault.delay}`),
       td({ class: 'number' }, count(fault.hits)),
       td(
         { class: 'number wide' },
-        fault.remaining === undefined ? `${fault.probability * 100}%` : count(fault.remaining),
+        fault.remaining === undefined ? PERCENT.format(fault.probability) : count(fault.remaining),
       ),
       td(
         { class: 'number' },
         !server.readOnly &&
-          button(
-            {
-              type: 'button',
-              class: 'quiet',
-              'aria-label': 'Remove fault',
-              onClick: () => act('DELETE', `/faults/${fault.id}`),
-            },
-            'Remove',
-          ),
+          h(Action, {
+            class: 'quiet',
+            label: 'Remove',
+            'aria-label': 'Remove fault',
+            run: () => request('DELETE', `/faults/${fault.id}`, { account }),
+          }),
       ),
     );
   }
 
-  form({ actions, errors }) {
-    const { effect } = this.state;
+  form() {
+    const [actions, errors] = ['actions', 'errors'].map((key) =>
+      [...new Set(this.props.apis.flatMap((api) => api[key]))].sort(),
+    );
+    const { effect, target } = this.state;
     const { value } = EFFECTS[effect];
     return h(
       Form,
-      { kind: 'sentence', action: 'Add', submit: this.add },
+      { kind: 'sentence', action: 'Add', labels: LABELS, submit: this.add, done: () => this.forceUpdate() },
       input({
         name: 'action',
         list: 'actions',
         placeholder: 'Any request',
         'aria-label': 'Action',
         autocomplete: 'off',
+        onInput: (event) => this.setState({ target: TOPIC_ACTION.test(event.target.value) ? 'topic' : 'queue' }),
       }),
       datalist(
         { id: 'actions' },
         actions.map((name) => option({ value: name })),
       ),
-      label('on ', input({ name: 'queue', placeholder: 'any queue', 'aria-label': 'Queue', autocomplete: 'off' })),
+      select(
+        { 'aria-label': 'Target', value: target, onChange: (event) => this.setState({ target: event.target.value }) },
+        ['queue', 'topic'].map((each) => option({ value: each }, `on ${each}`)),
+      ),
+      input({ name: 'name', placeholder: 'any', 'aria-label': capitalized(target), autocomplete: 'off' }),
       select(
         {
           'aria-label': 'What happens',
@@ -183,6 +198,13 @@ function failureText({ error, entries }) {
  *
  * @param {ToolSchemas['FaultView']} fault
  */
-function queueName({ queue, consumerGroup }) {
-  return consumerGroup && queue.endsWith('-dlq') ? deadLetterQueueName(consumerGroup) : queue;
+function targetOf({ queue, consumerGroup, topic }) {
+  if (consumerGroup && queue?.endsWith('-dlq')) {
+    return [' on ', code(deadLetterQueueName(consumerGroup))];
+  }
+  return [
+    queue && [' on ', code(queue)],
+    topic && [' on topic ', code(topic)],
+    consumerGroup && [' for consumer group ', code(consumerGroup)],
+  ];
 }

@@ -1,53 +1,133 @@
 import { Component } from './preact.module.js';
+import { Change } from './change.js';
 import { reveal, tags } from './elements.js';
+
+/** @import { ComponentChildren } from './preact.module.js' */
 
 const { button, form, p } = tags;
 
-/** @typedef {{ running?: boolean, failure?: string }} FormState */
+/** The forms with input that has not been sent. */
+export const drafts = new Set();
+
+addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefault());
 
 /**
- * Fields that are sent together. Shows what the server says if it refuses them.
+ * @typedef {object} FormProps
+ * @property {(values: any) => unknown} submit gets the values by the names of the fields, and sends them
+ * @property {string} action what the button says
+ * @property {() => void} [done] called after a success
+ * @property {() => void} [cancel] closes the form, if it can be closed
+ * @property {string} [cancelLabel]
+ * @property {string} [kind] a CSS class. A form of one line, `inline` or `sentence`, is emptied after a success
+ * @property {Record<string, string>} [labels] the fields' labels, by the names that the server's errors use
+ * @property {boolean} [disabled]
+ * @property {boolean} [isDangerous]
+ * @property {ComponentChildren} [outcome] follows the buttons
+ * @property {ComponentChildren} [children]
+ */
+
+/**
+ * Fields that are sent together, as a `Change`.
  *
- * - `submit`: gets the values by the names of the fields, and returns a promise
- * - `action`: what the button says
- * - `cancel`: called to close the form, if it can be closed. Otherwise, it is empty again after it was sent
- *
- * @extends {Component<{ submit: (values: any) => Promise<unknown>, action: string, cancel?: () => void, kind?: string,
- *   children?: import('./preact.module.js').ComponentChildren }, FormState>}
+ * @extends {Component<FormProps & { 'aria-label'?: string }>}
  */
 export class Form extends Component {
-  /** @type {FormState} */
-  state = {};
+  change = new Change(this);
 
   componentWillUnmount() {
-    this.isClosed = true;
+    drafts.delete(this);
   }
 
-  send = async (event) => {
+  isOneLine() {
+    return ['inline', 'sentence'].includes(this.props.kind);
+  }
+
+  send = (event) => {
     event.preventDefault();
-    const sent = event.currentTarget;
-    this.setState({ running: true, failure: undefined });
-    try {
-      await this.props.submit(Object.fromEntries(new FormData(sent)));
-      this.props.cancel || sent.reset();
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
-    this.isClosed || this.setState({ running: false });
+    const { submit, action, done, disabled, labels = {} } = this.props;
+    const element = event.currentTarget;
+    const work = async () => {
+      const wasDraft = drafts.delete(this);
+      try {
+        await submit(Object.fromEntries(new FormData(element)));
+        this.isOneLine() && element.reset();
+      } catch (failure) {
+        wasDraft && element.isConnected && drafts.add(this);
+        throw new Error(withLabels(failure.message, labels), { cause: failure });
+      }
+    };
+    disabled || this.change.run(action, work, done);
+  };
+
+  edited = () => {
+    this.change.edited();
+    this.props.kind && !this.isOneLine() && drafts.add(this);
+  };
+
+  cancel = () => {
+    drafts.delete(this);
+    this.props.cancel();
   };
 
   render() {
-    const { children, action, cancel, kind = '', ...attributes } = this.props;
-    const { running, failure } = this.state;
+    const { children, action, cancel, cancelLabel = 'Cancel', kind, disabled, isDangerous, outcome } = this.props;
+    const { failure, isBusy } = this.change;
     return form(
-      { ...attributes, class: kind, onSubmit: this.send },
+      {
+        class: kind,
+        'aria-label': this.props['aria-label'],
+        onSubmit: this.send,
+        onInput: this.edited,
+        onKeyDown: sendByKey,
+      },
       children,
       p(
         { class: 'actions' },
-        cancel && button({ type: 'button', onClick: cancel }, 'Cancel'),
-        button({ type: 'submit', class: cancel ? 'main' : '', disabled: running }, action),
+        cancel && button({ type: 'button', onClick: this.cancel }, cancelLabel),
+        button(
+          {
+            type: 'submit',
+            class: this.isOneLine() ? '' : `main ${isDangerous ? 'danger' : ''}`,
+            title: kind === 'compose' ? 'Ctrl + Enter' : undefined,
+            disabled: isBusy || disabled,
+          },
+          action,
+        ),
+        outcome,
       ),
       failure && p({ class: 'alarm refusal', role: 'alert', ref: reveal }, failure),
     );
+  }
+}
+
+function sendByKey(event) {
+  if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && event.currentTarget.matches('.compose')) {
+    event.preventDefault();
+    event.currentTarget.requestSubmit();
+  }
+}
+
+/**
+ * Replaces the names in an error with the form's labels. A name that is also a plain word counts only in quotes.
+ *
+ * @param {string} message
+ * @param {Record<string, string>} labels
+ */
+function withLabels(message, labels) {
+  return message.replace(/(?:the key )?"([\w.]+)"|(?<![\w./:-])\w+(?:\.\w+)*(?![\w/-])/g, (text, quoted) =>
+    Object.hasOwn(labels, quoted ?? text) && (quoted || /.[A-Z.]/.test(text)) ? `“${labels[quoted ?? text]}”` : text,
+  );
+}
+
+/**
+ * Refuses rows with the same name, of which the server would get only the last.
+ *
+ * @param {string[]} names
+ * @param {string} what such as "tags"
+ */
+export function checkDistinct(names, what) {
+  const repeated = names.find((name, i) => names.indexOf(name) < i);
+  if (repeated !== undefined) {
+    throw new Error(`Two ${what} are named “${repeated}”. Rename or remove one of them.`);
   }
 }

@@ -109,7 +109,9 @@ export class Rates {
   /** The mean rate of the last ten seconds. */
   of(key) {
     const last = this.#samples[this.#samples.length - 1];
-    const first = this.#samples.find((sample) => key in sample.counters && last.now - sample.now < 11_000);
+    const first = this.#samples.find(
+      (sample) => key in sample.counters && key in last.counters && last.now - sample.now < 11_000,
+    );
     return first ? between(first, last, key) : 0;
   }
 

@@ -4,7 +4,8 @@ import { AttributesForm, TagRows } from './attributes-form.js';
 import { preview } from './body.js';
 import { ask } from './dialog.js';
 import { copyButton, mark, tags, unseenHead } from './elements.js';
-import { count } from './format.js';
+import { count, messages } from './format.js';
+import { ONCE, pause, Query } from './query.js';
 import { address } from './route.js';
 import { format } from './schema.js';
 
@@ -13,6 +14,7 @@ const { a, button, code, div, h2, li, p, section, small, span, table, tbody, td,
 const ATTRIBUTES = ['displayName', 'filter', 'isEnabled', 'deadLetterQueueDeliveryCount'];
 /** The end of an OCID tells groups apart. */
 const OCID_CHARACTERS = 6;
+const TYPING_PAUSE = 250;
 const OF_PRIMARY = ['displayName', 'isEnabled'];
 
 /**
@@ -26,46 +28,46 @@ export function groupName({ name, displayName }, { groups }) {
   return displayName || (owners.length === 1 ? 'Messages' : name);
 }
 
-/** @typedef {{ edited?: Partial<ConsumerGroup>, properties?: object }} ConsumerGroupsState */
+/** @typedef {{ edited?: Partial<ConsumerGroup> }} ConsumerGroupsState */
 
 /**
  * The consumer groups of a queue, each of which gets the messages that its filter selects.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'refresh'>, ConsumerGroupsState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue'>, ConsumerGroupsState>}
  */
 export class ConsumerGroups extends Component {
   /** @type {ConsumerGroupsState} */
   state = {};
-
-  async componentDidMount() {
-    this.setState({ properties: await format('ociConsumerGroup') });
-  }
+  format = new Query(this, () => format('ociConsumerGroup'), ONCE);
 
   close = () => this.setState({ edited: undefined });
 
-  save = async (attributes) => {
-    const { api, refresh } = this.props;
+  save = (attributes) => {
+    const { api } = this.props;
     const { edited } = this.state;
-    await (edited.name
+    return edited.name
       ? api.request('PATCH', `/groups/${encodeURIComponent(edited.name)}`, {}, attributes)
-      : api.request('POST', '/groups', {}, attributes));
-    await refresh();
-    this.close();
+      : api.request('POST', '/groups', {}, attributes);
   };
 
-  remove = (group) =>
+  remove(group, dead) {
+    const name = groupName(group, this.props.queue);
+    const size = dead && dead.visible + dead.inFlight + dead.delayed;
     ask({
-      title: `Delete ${groupName(group, this.props.queue)}?`,
+      title: `Delete ${name}?`,
       text: 'This deletes the consumer group and any messages still waiting in it.',
-      name: groupName(group, this.props.queue),
+      warning:
+        dead && size !== 0 && `It also deletes the group’s dead letters: ${messages(size)} in ${dead.displayName}.`,
+      name,
       action: 'Delete',
-      run: () =>
-        this.props.api.request('DELETE', `/groups/${encodeURIComponent(group.name)}`).then(() => this.props.refresh()),
+      run: () => this.props.api.request('DELETE', `/groups/${encodeURIComponent(group.name)}`),
     });
+  }
 
   render() {
     const { queue } = this.props;
-    const { edited, properties } = this.state;
+    const { edited } = this.state;
+    const properties = this.format.data;
     if (!/CONSUMER_GROUPS/.test(queue.attributes.capabilities)) {
       return div(
         { class: 'empty' },
@@ -122,13 +124,13 @@ export class ConsumerGroups extends Component {
   row(group) {
     const { queue } = this.props;
     const dead = queue.groups.find((other) => other.deadLettersOf === group.name);
-    const messages = (filters) => address({ queue, filters });
+    const link = (filters) => address({ queue, filters });
     const filter = () => (group.filter ? code(group.filter) : small('All messages'));
     return tr(
       { key: group.name },
       td(
         { class: 'name' },
-        a({ class: 'row', href: messages({ group: group.name }) }, groupName(group, queue)),
+        a({ class: 'row', href: link({ group: group.name }) }, groupName(group, queue)),
         !group.enabled && span({ class: 'tag' }, 'Disabled'),
         div(
           small(
@@ -151,7 +153,7 @@ export class ConsumerGroups extends Component {
       td(
         { class: 'number' },
         dead?.visible > 0
-          ? a({ class: 'alarm above', href: messages({ group: dead.name }) }, mark('dead'), count(dead.visible))
+          ? a({ class: 'alarm above', href: link({ group: dead.name }) }, mark('dead'), count(dead.visible))
           : count(dead ? dead.visible : 0),
       ),
       td(
@@ -159,7 +161,7 @@ export class ConsumerGroups extends Component {
         !server.readOnly && [
           button({ type: 'button', class: 'quiet above', onClick: () => this.setState({ edited: group }) }, 'Edit'),
           group.name !== 'primary' &&
-            button({ type: 'button', class: 'quiet above', onClick: () => this.remove(group) }, 'Delete'),
+            button({ type: 'button', class: 'quiet above', onClick: () => this.remove(group, dead) }, 'Delete'),
         ],
       ),
     );
@@ -178,19 +180,14 @@ export class ConsumerGroups extends Component {
       values,
       action: group.name ? 'Save' : 'Create',
       submit: this.save,
+      done: this.close,
       cancel: this.close,
       notes: { filter: (text) => h(Trial, { api: this.props.api, filter: text ?? '' }) },
     });
   }
 }
 
-/**
- * @typedef {{
- *   attributes: Record<string, string>,
- *   result?: ResponseTo<'GET', '/queues/name/filter'>,
- *   problem?: string,
- * }} TrialState
- */
+/** @typedef {{ attributes: string[][] }} TrialState */
 
 /**
  * Previews which messages a filter selects, before it is saved.
@@ -199,76 +196,47 @@ export class ConsumerGroups extends Component {
  */
 class Trial extends Component {
   /** @type {TrialState} */
-  state = { attributes: {} };
+  state = { attributes: [] };
+  result = new Query(this, (_, run) => this.try(run), {
+    key: () => [this.props.filter, this.state.attributes],
+    keeps: true,
+  });
 
-  componentDidMount() {
-    this.run();
-  }
-
-  componentDidUpdate({ filter }) {
-    if (filter !== this.props.filter) {
-      this.plan();
-    }
-  }
-
-  componentWillUnmount() {
-    clearTimeout(this.timer);
-  }
-
-  plan() {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.run(), 250);
-  }
-
-  async run() {
+  async try({ step }) {
     const { api, filter } = this.props;
-    const { attributes } = this.state;
-    const given = Object.fromEntries(
-      Object.entries(attributes).map(([name, value]) => [`attribute.${name}`, value || ' ']),
-    );
-    try {
-      const result = await api.get('/filter', { filter: filter || ' ', ...given });
-      if (filter === this.props.filter) {
-        this.setState({ result, problem: undefined });
-      }
-    } catch (problem) {
-      this.setState({ problem: problem.message });
-    }
+    const given = Object.fromEntries(this.state.attributes.map(([name, value]) => [`attribute.${name}`, value]));
+    await pause(TYPING_PAUSE);
+    return step() ? api.get('/filter', { filter: filter || ' ', ...given }) : undefined;
   }
-
-  try = (attributes) => {
-    this.setState({ attributes });
-    this.plan();
-  };
 
   render() {
-    const { result, problem, attributes } = this.state;
-    const hasOwn = Object.keys(attributes).length > 0;
+    const result = this.result.data;
+    const problem = this.result.refusal?.message;
+    const hasOwn = this.state.attributes.length > 0;
     return div(
       { class: 'trial' },
       problem && p({ class: 'alarm', role: 'status' }, problem),
-      result &&
-        !problem && [
-          p(
-            { class: 'note', role: 'status' },
-            result.tried === 0
-              ? 'There are no messages to test the filter on.'
-              : `Matches ${count(result.selected)} of the latest ${count(result.tried)} messages:`,
-          ),
-          ul(
-            result.messages.map(({ id, body, selected }) =>
-              li(
-                { key: id, class: selected ? '' : 'gone' },
-                mark(selected ? 'visible' : 'delayed'),
-                span({ class: 'unseen' }, selected ? 'Matches' : 'Does not match'),
-                code({ dir: 'auto' }, preview(body) || '(blank)'),
-              ),
+      result && [
+        p(
+          { class: 'note', role: 'status' },
+          result.tried === 0
+            ? 'There are no messages to test the filter on.'
+            : `Matches ${count(result.selected)} of the latest ${count(result.tried)} messages:`,
+        ),
+        ul(
+          result.messages.map(({ id, body, selected }) =>
+            li(
+              { key: id, class: selected ? '' : 'gone' },
+              mark(selected ? 'visible' : 'delayed'),
+              span({ class: 'unseen' }, selected ? 'Matches' : 'Does not match'),
+              code({ dir: 'auto' }, preview(body) || '(blank)'),
             ),
           ),
-        ],
+        ),
+      ],
       p(
         { class: 'note' },
-        hasOwn && result && !problem
+        hasOwn && result
           ? [
               mark(result.selects ? 'visible' : 'delayed'),
               result.selects
@@ -277,7 +245,7 @@ class Trial extends Component {
             ]
           : 'Or test it with your own attributes:',
       ),
-      h(TagRows, { what: 'Attribute', set: this.try }),
+      h(TagRows, { what: 'Attribute', set: (attributes) => this.setState({ attributes }) }),
     );
   }
 }

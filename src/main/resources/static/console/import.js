@@ -2,6 +2,7 @@ import { Component } from './preact.module.js';
 import { closeLink, tags } from './elements.js';
 import { count, messages } from './format.js';
 import { focusPanel } from './keys.js';
+import { refreshAll } from './query.js';
 import { recipients } from './recipients.js';
 import { address, NEW } from './route.js';
 
@@ -36,7 +37,7 @@ const FIELDS = {
 /**
  * Sends the messages of an exported file, and says which lines were refused.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'group' | 'changed'>, ImportState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'group'>, ImportState>}
  */
 export class ImportPanel extends Component {
   /** @type {ImportState} */
@@ -60,7 +61,7 @@ export class ImportPanel extends Component {
   read = async (event) => {
     const file = event.target.files[0];
     const run = (this.run = {});
-    const group = this.state.isDirected ? this.props.group.name : '';
+    const group = this.state.isDirected ? this.props.group.name : undefined;
     let line = 1;
     this.setState({
       name: file.name,
@@ -106,7 +107,7 @@ export class ImportPanel extends Component {
     } catch (failure) {
       this.setState({ ending: `${failure.message} The file was sent up to line ${count(line - 1)}.` });
     }
-    this.props.changed();
+    refreshAll();
   };
 
   stop = () => {

@@ -1,7 +1,7 @@
 import { showDialog } from './dialog.js';
 import { tags } from './elements.js';
 
-const { button, dd, dialog, dl, dt, form, h2, kbd, p } = tags;
+const { button, dd, dl, dt, form, h2, kbd, p } = tags;
 
 /** @type {[keys: string[], meaning: string][]} */
 const SHORTCUTS = [
@@ -65,22 +65,15 @@ function move(step, event) {
 }
 
 export function showShortcuts() {
-  showDialog((close) =>
-    dialog(
-      {
-        ref: (element) => element?.open === false && queueMicrotask(() => element.showModal()),
-        onClose: close,
-        'aria-labelledby': 'shortcuts',
-      },
-      form(
-        { method: 'dialog' },
-        h2({ id: 'shortcuts' }, 'Keyboard shortcuts'),
-        dl(
-          { class: 'shortcuts' },
-          SHORTCUTS.map(([keys, meaning]) => [dt(keys.map((key) => kbd(key))), dd(meaning)]),
-        ),
-        p({ class: 'actions' }, button({ type: 'button', onClick: close }, 'Close')),
+  showDialog('shortcuts', (close) =>
+    form(
+      { method: 'dialog' },
+      h2({ id: 'shortcuts' }, 'Keyboard shortcuts'),
+      dl(
+        { class: 'shortcuts' },
+        SHORTCUTS.map(([keys, meaning]) => [dt(keys.map((key) => kbd(key))), dd(meaning)]),
       ),
+      p({ class: 'actions' }, button({ type: 'button', onClick: close }, 'Close')),
     ),
   );
 }

@@ -18,7 +18,7 @@ export function loadLayout() {
         onload: resolve,
         onerror: () => {
           loading = undefined;
-          reject(new Error('The server is not responding'));
+          reject(Object.assign(new Error('The server is not responding'), { status: undefined }));
         },
       }),
     );

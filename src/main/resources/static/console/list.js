@@ -1,14 +1,16 @@
 import { Component, createRef, h } from './preact.module.js';
-import { Live, server } from './api.js';
+import { server } from './api.js';
 import { preview } from './body.js';
-import { act, actionName, actOnAll, redriveQuestion } from './bulk.js';
+import { actionName, actOnAll, question } from './bulk.js';
 import { columnCells, columnHeads, columnsOf } from './columns.js';
-import { ociCommand, queueAddress } from './command.js';
-import { copyable, named, tags, when } from './elements.js';
+import { ociCommand, queueAddress, shell } from './command.js';
+import { ask } from './dialog.js';
+import { copyable, dismissButton, named, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
 import { PassedThrough } from './passed.js';
-import { redrivePath } from './recipients.js';
+import { PagedQuery } from './query.js';
+import { canRedrive } from './recipients.js';
 import { address, NEW } from './route.js';
 import { criteria, described, isSearch, searchedText, SearchForm } from './search.js';
 import { stateNames } from './states.js';
@@ -25,48 +27,60 @@ const MAX_SORTED = 10_000;
 const ID_CHARACTERS = 8;
 /** The maximum URL length that the server accepts. */
 const MAX_LINK = 60_000;
+/** The filters that cannot be applied to messages that have left the queue. */
+const OF_STORED_ONLY = ['state', 'sent', 'source', 'withoutAttribute', 'emptyAttribute', 'withoutSource', 'cause'];
 
 /**
- * @typedef {{ messages: Message[], read: number, waiting: number, chosen: Map<string, Message>,
- *   isAll?: boolean, searching?: boolean, done?: boolean, problem?: string }} MessageListState
+ * @typedef {object} Rows
+ * @property {Message[]} items
+ * @property {Record<string, string>} criteria computed once, because "today" must not change from page to page
+ * @property {string} now when they were read, on the account's clock
+ * @property {number} read how many messages the server has examined
+ * @property {string} [next]
+ * @property {number} [waiting] how many new messages are held back
+ */
+
+/**
+ * `all` is the list as it was when the user selected all matches. `chosen` then has the exceptions.
+ *
+ * @typedef {{ chosen: Map<string, Message>, all?: Rows }} MessageListState
  */
 
 /**
  * The messages of a queue that match the filters in the address, and what can be done with them.
  *
- * @extends {Component<Omit<QueueProps, 'refresh'>, MessageListState>}
+ * @extends {Component<QueueProps, MessageListState>}
  */
 export class MessageList extends Component {
   /** @type {MessageListState} */
-  state = { messages: [], read: 0, waiting: 0, chosen: new Map() };
+  state = { chosen: new Map() };
+  /** @type {PagedQuery<Rows>} */
+  rows = new PagedQuery(this, (limit, previous) => this.load(limit, previous), {
+    key: () => listed(this.props.route),
+    size: PAGE,
+    idOf: ({ id }) => id,
+    cost: 10,
+    merge: (polled, before) => (this.isRead() && before.items.length > 0 ? inPlace(polled, before) : polled),
+  });
   list = createRef();
   wasEmpty = false;
 
-  componentDidMount() {
-    this.live = new Live(() => this.refresh());
-    this.search();
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-    this.run = undefined;
-  }
-
-  componentDidUpdate({ route, changes }) {
+  componentDidUpdate({ route }) {
     if (route.message && !this.props.route.message) {
       this.takeFocusFrom(route.message);
     }
-    if (JSON.stringify(route.filters) !== JSON.stringify(this.props.route.filters)) {
-      this.search();
-    } else if (changes !== this.props.changes) {
-      this.isSearch() && this.state.messages.length <= PAGE ? this.search() : this.live?.now();
+    if (listed(route) !== listed(this.props.route)) {
+      this.chooseNone();
     }
+  }
+
+  shown() {
+    return this.rows.data?.items ?? [];
   }
 
   /** Returns the focus to the list when the side panel closes. */
   takeFocusFrom(closed) {
-    const row =
-      this.list.current.querySelectorAll('a.row')[this.state.messages.findIndex(({ key }) => isSame(key, closed))];
+    const row = this.list.current.querySelectorAll('a.row')[this.shown().findIndex(({ key }) => isSame(key, closed))];
     document.activeElement === document.body && (row ?? document.querySelector('.heading .actions a'))?.focus();
   }
 
@@ -74,109 +88,31 @@ export class MessageList extends Component {
     return isSearch(this.props.route.filters);
   }
 
-  /** Begins with the first message. */
-  search() {
-    this.setState({
-      messages: [],
-      read: 0,
-      waiting: 0,
-      done: false,
-      problem: undefined,
-      chosen: new Map(),
-      isAll: false,
+  /**
+   * @param {Rows} [previous]
+   * @returns {Promise<Rows>}
+   */
+  async load(limit, previous) {
+    const { api, clock, route } = this.props;
+    const { order } = route.filters;
+    const wanted = previous?.criteria ?? criteria(route.filters, clock.now());
+    const field = columnsOf(route.filters).join();
+    const { messages, now, read, next } = await api.get('/messages', {
+      ...wanted,
+      order,
+      field,
+      after: previous?.next,
+      limit,
     });
-    const {
-      route: { filters },
-      clock,
-    } = this.props;
-    // Computed once, because "today" must not change from page to page
-    this.criteria = { ...criteria(filters, clock.now()), field: columnsOf(filters).join() };
-    this.next = undefined;
-    this.more();
+    clock.set(now);
+    return { items: messages, criteria: wanted, now: previous?.now ?? now, read: (previous?.read ?? 0) + read, next };
   }
 
-  /** Adds the next page. The server answers in steps, so that the search shows how far it is and can be stopped. */
-  more = async () => {
-    const run = (this.run = {});
-    this.setState({ searching: true });
-    let missing = PAGE;
-    try {
-      do {
-        const page = await this.props.api.get('/messages', { ...this.criteria, after: this.next, limit: missing });
-        if (this.run !== run) {
-          return;
-        }
-        this.next = page.next;
-        this.props.clock.set(page.now);
-        missing -= page.messages.length;
-        this.setState(({ messages, read }) => ({
-          messages: [...messages, ...withoutKnown(page.messages, messages)],
-          read: read + page.read,
-          done: !page.next,
-        }));
-      } while (this.next && missing > 0);
-    } catch (problem) {
-      if (this.run !== run) {
-        return;
-      }
-      this.setState({ problem: problem.message });
-    }
-    this.setState({ searching: false });
-  };
-
-  stop = () => {
-    this.run = undefined;
-    this.setState({ searching: false });
-  };
-
-  /** Gets the first messages again, unless they are the result of a search. */
-  async refresh() {
-    const run = this.run;
-    if (!this.isSearch() && !this.state.searching) {
-      const page = await this.firstPage().catch(() => undefined);
-      if (page && run === this.run && !this.state.searching) {
-        this.merge(page);
-      }
-    }
-  }
-
-  /** The server answers with a part of a page if the messages are large. */
-  async firstPage() {
-    const { criteria: wanted } = this;
-    const messages = [];
-    let next;
-    do {
-      const page = await this.props.api.get('/messages', { ...wanted, after: next, limit: PAGE - messages.length });
-      messages.push(...withoutKnown(page.messages, messages));
-      next = page.next;
-    } while (next && messages.length < PAGE && !wanted.state);
-    return { messages, next };
-  }
-
-  /** Shows new messages at once, or says that there are some if that would move what somebody is reading. */
-  merge(page) {
-    const { messages } = this.state;
-    const latest = new Map(page.messages.map((message) => [message.id, message]));
-    const known = new Set(messages.map((message) => message.id));
-    const isOnePage = messages.length <= PAGE;
-    if (isOnePage && !this.isRead()) {
-      this.next = page.next;
-      this.setState({ messages: page.messages, done: !page.next, waiting: 0 });
-      return;
-    }
-    const isComplete = !page.next && !this.criteria.state;
-    this.setState({
-      messages: messages.map(
-        (message) => latest.get(message.id) ?? (isComplete ? { ...message, state: 'gone' } : message),
-      ),
-      waiting: page.messages.filter((message) => !known.has(message.id)).length,
-    });
-  }
-
+  /** Whether moving the rows would disturb the user. */
   isRead() {
     const list = this.list.current;
     return (
-      this.state.chosen.size > 0 ||
+      this.hasSelection() ||
       (Boolean(list) &&
         (list.matches(':hover') ||
           list.contains(document.activeElement) ||
@@ -188,32 +124,42 @@ export class MessageList extends Component {
   showNew = () => {
     scrollTo({ top: 0 });
     document.activeElement instanceof HTMLElement && document.activeElement.blur();
-    this.search();
+    this.chooseNone();
+    this.rows.refresh();
   };
+
+  isChosen = ({ id }) => this.state.chosen.has(id) !== Boolean(this.state.all);
+
+  /** The ticked rows, as they were when they were ticked. */
+  ticked() {
+    return this.shown().flatMap(({ id }) => this.state.chosen.get(id) ?? []);
+  }
+
+  hasSelection() {
+    return this.state.all ? this.shown().length > 0 : this.ticked().length > 0;
+  }
 
   /** Chooses a message as it is shown now, or all from the one before if Shift is held. */
   choose(message, event) {
-    const { messages, chosen } = this.state;
+    const messages = this.shown();
     const end = messages.indexOf(message);
     const begin = event.shiftKey && this.last ? messages.findIndex(({ id }) => id === this.last) : end;
     const range = messages.slice(Math.min(begin < 0 ? end : begin, end), Math.max(begin, end) + 1);
-    const isChosen = event.target.checked;
-    const now = new Map(chosen);
-    range.forEach((each) => (isChosen ? now.has(each.id) || now.set(each.id, each) : now.delete(each.id)));
+    const isAdded = event.target.checked !== Boolean(this.state.all);
+    const chosen = new Map(this.state.chosen);
+    range.forEach((each) => (isAdded ? chosen.has(each.id) || chosen.set(each.id, each) : chosen.delete(each.id)));
     this.last = message.id;
-    this.setState({ chosen: now, isAll: false });
+    this.setState({ chosen });
   }
 
-  chooseAll = (event) => {
-    const { messages } = this.state;
-    const present = messages.filter(({ state }) => state !== 'gone');
-    this.setState({
-      chosen: new Map(event.target.checked ? present.map((each) => [each.id, each]) : []),
-      isAll: false,
-    });
+  chooseShown = (event) => {
+    const present = this.shown().filter(({ state }) => event.target.checked && state !== 'gone');
+    this.setState({ chosen: new Map(present.map((each) => [each.id, each])), all: undefined });
   };
 
-  chooseNone = () => this.setState({ chosen: new Map(), isAll: false });
+  chooseAll = () => this.setState({ chosen: new Map(), all: this.rows.data });
+
+  chooseNone = () => this.setState({ chosen: new Map(), all: undefined });
 
   render() {
     const { queue, route } = this.props;
@@ -228,19 +174,19 @@ export class MessageList extends Component {
           filters: route.filters,
           api: queue.api,
           isOrdered: !queue.fifo,
-          bodies: [
-            ...this.state.messages.map(({ decodedBody }) => decodedBody),
-            ...this.state.messages.map(({ body }) => body),
-          ],
+          bodies: [...this.shown().map(({ decodedBody }) => decodedBody), ...this.shown().map(({ body }) => body)],
         }),
       this.messages(),
       this.below(),
-      this.state.chosen.size > 0 && this.actions(),
+      this.hasSelection() && this.actions(),
     );
   }
 
   messages() {
-    const { messages, searching, done, read, waiting, problem, chosen } = this.state;
+    const { items: messages = [], read = 0, waiting, next } = this.rows.data ?? {};
+    const { isLoading, refusal, data } = this.rows;
+    const isComplete = data && !next;
+    const chosen = messages.filter(this.isChosen).length;
     const { message: open, filters } = this.props.route;
     const columns = columnsOf(filters);
     const tabStop = messages.find(({ key }) => isSame(key, open)) ?? messages[0];
@@ -252,7 +198,7 @@ export class MessageList extends Component {
       : messages.some((message) => message.channel) && 'Channel';
     return [
       waiting > 0 && button({ type: 'button', class: 'new', onClick: this.showNew }, `${count(waiting)} new`),
-      problem && p({ class: 'empty', role: 'alert' }, problem),
+      this.rows.notice(),
       total > MAX_SORTED &&
         !this.props.queue.fifo &&
         p(
@@ -271,9 +217,9 @@ export class MessageList extends Component {
                   input({
                     type: 'checkbox',
                     'aria-label': 'Select all messages shown',
-                    onChange: this.chooseAll,
-                    checked: chosen.size > 0 && chosen.size === messages.length,
-                    indeterminate: chosen.size > 0 && chosen.size < messages.length,
+                    onChange: this.chooseShown,
+                    checked: chosen === messages.length,
+                    indeterminate: chosen > 0 && chosen < messages.length,
                   }),
                 ),
               ),
@@ -289,15 +235,16 @@ export class MessageList extends Component {
           tbody(messages.map((message) => this.row(message, { columns, divided, isTabStop: message === tabStop }))),
         ),
       isSearching &&
-        (searching || !done) &&
+        !isComplete &&
+        !refusal &&
         p(
           { class: 'progress', role: 'status' },
           `Searched ${count(read)} of ${count(Number.isFinite(total) ? Math.max(read, total) : total)} messages`,
-          searching
-            ? button({ type: 'button', onClick: this.stop }, 'Stop')
-            : button({ type: 'button', onClick: this.more }, 'Continue searching'),
+          isLoading
+            ? button({ type: 'button', onClick: () => this.rows.stop() }, 'Stop')
+            : button({ type: 'button', onClick: this.rows.more }, 'Continue searching'),
         ),
-      !isSearching && !searching && !done && button({ type: 'button', class: 'more', onClick: this.more }, 'Show more'),
+      !isSearching && next && button({ type: 'button', class: 'more', onClick: this.rows.more }, 'Show more'),
     ];
   }
 
@@ -330,7 +277,7 @@ export class MessageList extends Component {
     const searched = searchedText(filters);
     const tabindex = isTabStop ? 0 : -1;
     const text = message.excerpt ?? decodedBody ?? preview(body);
-    const isChosen = this.state.isAll || this.state.chosen.has(id);
+    const isChosen = this.isChosen(message);
     return tr(
       { key: id, class: `${isOpen ? 'open' : ''} ${isChosen ? 'chosen' : ''} ${state}` },
       td(
@@ -348,7 +295,7 @@ export class MessageList extends Component {
       ),
       td(
         { class: 'state' },
-        named(state, stateNames(queue.api)[state]),
+        named(state, state === 'gone' ? 'No longer in this list' : stateNames(queue.api)[state]),
         (state === 'inFlight' || state === 'delayed') && when(visibleAt, clock.until(visibleAt)),
       ),
       columnCells(columns, (path) => fields?.[path], searched),
@@ -374,16 +321,11 @@ export class MessageList extends Component {
 
   /** Shows the actions for the selected messages, below the list. */
   actions() {
-    const { chosen, isAll, done, messages } = this.state;
-    const {
-      queue,
-      group,
-      route: { filters },
-    } = this.props;
-    const isHidden = isAll
-      ? filters.state !== 'visible'
-      : [...chosen.values()].some(({ state }) => state === 'inFlight' || state === 'delayed');
-    const isDead = queue.sources.length > 0 || Boolean(group.deadLettersOf);
+    const { all, chosen } = this.state;
+    const { queue, group, route } = this.props;
+    const { filters } = route;
+    const ticked = this.ticked();
+    const isHidden = all ? filters.state !== 'visible' : ticked.some(({ state }) => state !== 'visible');
     const action = (name, isPossible = true) =>
       !server.readOnly &&
       isPossible &&
@@ -393,83 +335,54 @@ export class MessageList extends Component {
       );
     return div(
       { class: 'selection', role: 'group', 'aria-label': 'Selected messages' },
-      span(
-        { role: 'status' },
-        isAll ? `All messages${described(filters, queue.api)}` : `${count(chosen.size)} selected`,
-      ),
-      !isAll &&
-        !done &&
-        chosen.size === messages.length &&
+      span({ role: 'status' }, all ? `All messages${this.described()}` : `${count(ticked.length)} selected`),
+      !all &&
+        this.rows.data.next &&
+        this.shown().every(({ id, state }) => chosen.has(id) || state === 'gone') &&
         button(
-          { type: 'button', class: 'quiet', onClick: () => this.setState({ isAll: true }) },
+          { type: 'button', class: 'quiet', onClick: this.chooseAll },
           this.isSearch() || filters.state ? 'Select all matches' : 'Select all',
         ),
-      action('redrive', isDead),
+      action('redrive', canRedrive(queue, group, all ? this.shown() : ticked)),
       action('release', isHidden),
       action('delete'),
       this.exportLink(),
-      button(
-        {
-          type: 'button',
-          class: 'quiet',
-          'aria-label': 'Clear selection',
-          title: 'Clear selection',
-          onClick: this.chooseNone,
-        },
-        '×',
-      ),
+      dismissButton(this.chooseNone, 'Clear selection'),
     );
   }
 
+  /** Describes the selection of all matches in words that follow "messages". */
+  described() {
+    const { size: exceptions } = this.state.chosen;
+    const except = exceptions > 0 ? `, except the ${count(exceptions)} that you unticked` : '';
+    return described(this.props.route.filters, this.props.queue.api) + except;
+  }
+
+  /** The selection of all matches, as the server names it. */
+  matches() {
+    const { all, chosen } = this.state;
+    return { ...all.criteria, except: [...chosen.keys()].join() || undefined };
+  }
+
   exportLink() {
-    const { chosen, isAll } = this.state;
-    const {
-      api,
-      clock,
-      route: { filters },
-    } = this.props;
-    const { order, ...all } = criteria(filters, clock.now());
-    const href = api.link(
-      '/export',
-      isAll ? all : { group: filters.group, messages: [...chosen.values()].map(({ key }) => key).join() },
-    );
+    const { api, group } = this.props;
+    const messages = this.ticked()
+      .map(({ key }) => key)
+      .join();
+    const href = api.link('/export', this.state.all ? this.matches() : { group: group.name, messages });
     return href.length < MAX_LINK && a({ class: 'button', href, download: '' }, 'Export');
   }
 
   act(action) {
-    const {
-      api,
-      queue,
-      route: { filters },
-      changed,
-    } = this.props;
-    if (this.state.isAll) {
-      actOnAll(
-        api,
-        action,
-        { ...criteria(filters, this.props.clock.now()), order: '' },
-        described(filters, queue.api),
-        () => {
-          this.chooseNone();
-          changed();
-        },
-        redrivePath(queue, this.props.group, filters.source),
-      );
-    } else {
-      const isWanted = ({ state }) => action !== 'release' || state !== 'visible';
-      const keys = [...this.state.chosen.values()].filter(isWanted).map(({ key }) => key);
-      act(
-        api,
-        filters.group,
-        action,
-        keys,
-        (result) => {
-          this.search();
-          changed(result);
-        },
-        action === 'redrive' && redriveQuestion(queue, keys.length, this.props.group),
-      );
-    }
+    const report = (result) => {
+      this.chooseNone();
+      this.props.report(result);
+    };
+    const place = { ...this.props, report };
+    const isWanted = ({ state }) => action !== 'release' || state !== 'visible';
+    this.state.all
+      ? actOnAll(place, action, this.matches(), this.described())
+      : ask(question(place, action, this.ticked().filter(isWanted)));
   }
 
   /**
@@ -482,13 +395,11 @@ export class MessageList extends Component {
       group,
       route: { filters },
     } = this.props;
-    const { messages, searching, done, problem } = this.state;
-    const isComplete = done && !searching && !problem;
-    const nothing = isComplete && messages.length === 0 && this.nothing();
-    const { state, sent, source, withoutAttribute, withoutSource, cause, by, name, value, messageGroup, columns } =
-      filters;
+    const isComplete = this.rows.data && !this.rows.data.next;
+    const nothing = isComplete && this.shown().length === 0 && this.nothing();
+    const { state, by, name, value, messageGroup, columns } = filters;
     this.wasEmpty ||= Boolean(nothing) && !this.isSearch() && !state;
-    const isOfStoredOnly = state || sent || source || withoutAttribute || withoutSource || cause;
+    const isOfStoredOnly = OF_STORED_ONLY.some((each) => filters[each]);
     return !isOfStoredOnly && isComplete && (this.wasEmpty || this.isSearch())
       ? h(
           PassedThrough,
@@ -533,10 +444,10 @@ export class MessageList extends Component {
     const mnsGroup = queue.fifo ? '<MessageGroupId>a</MessageGroupId>' : '';
     const ociChannel = queue.fifo && { messageDeduplicationId: '1', metadata: { channelId: 'a' } };
     const commands = {
-      SQS: `curl '${url}?Action=SendMessage&MessageBody=Hello${sqsGroup}'`,
+      SQS: shell`curl ${`${url}?Action=SendMessage&MessageBody=Hello${sqsGroup}`}`,
       MNS:
-        `curl ${url}/messages -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' ` +
-        `-d '<Message><MessageBody>Hello</MessageBody>${mnsGroup}</Message>'`,
+        shell`curl ${`${url}/messages`} -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' ` +
+        shell`-d ${`<Message><MessageBody>Hello</MessageBody>${mnsGroup}</Message>`}`,
       OCI:
         queue.account === OCI_DEFAULT_ACCOUNT &&
         ociCommand(`/${url}/messages`, { messages: [{ content: 'Hello', ...ociChannel }] }),
@@ -561,7 +472,27 @@ function isSame(key, other) {
   return key.split('.')[2] === other?.split('.')[2];
 }
 
-function withoutKnown(more, messages) {
-  const known = new Set(messages.map((message) => message.id));
-  return more.filter((message) => !known.has(message.id));
+/** Identifies the list that a route shows. The send form's original is no part of it. */
+const listed = ({ filters }) => JSON.stringify({ ...filters, from: undefined });
+
+/**
+ * Updates the rows without moving them, and counts the new ones. A missing row may only have been pushed to the next
+ * page, unless a later row is still there.
+ *
+ * @param {Rows} polled
+ * @param {Rows} before
+ */
+function inPlace(polled, before) {
+  const latest = new Map(polled.items.map((message) => [message.id, message]));
+  const known = new Set(before.items.map(({ id }) => id));
+  const end = polled.next ? before.items.findLastIndex(({ id }) => latest.has(id)) : Infinity;
+  const waiting = polled.items.filter(({ id }) => !known.has(id)).length;
+  return {
+    ...before,
+    now: waiting > 0 ? before.now : polled.now,
+    items: before.items.map(
+      (message, i) => latest.get(message.id) ?? (i < end ? { ...message, state: 'gone' } : message),
+    ),
+    waiting,
+  };
 }

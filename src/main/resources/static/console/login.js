@@ -1,4 +1,4 @@
-import { sessionHeaders } from './session.js';
+import { returnLaterTo, sessionHeaders } from './session.js';
 
 const ERRORS = new Map([
   ['role', 'Your account does not have a role on this server. Ask the server’s operator for access.'],
@@ -7,6 +7,10 @@ const ERRORS = new Map([
 ]);
 const NO_ANSWER = 'The server is not responding.';
 
+const RETRY = 2000;
+
+const isForSwagger = new URLSearchParams(location.search).get('next') === 'swagger-ui.html';
+const destination = `${isForSwagger ? '../swagger-ui.html' : './'}${location.hash}`;
 const form = document.forms[0];
 const problem = /** @type {HTMLElement} */ (document.querySelector('[role=alert]'));
 
@@ -25,6 +29,7 @@ async function offer() {
         className: 'button',
         href: `login/oauth2/authorization/${encodeURIComponent(id)}`,
         textContent: `Log in with ${name}`,
+        onclick: () => destination === './' || returnLaterTo(destination),
       }),
     ),
   );
@@ -41,16 +46,29 @@ async function submit() {
     body: new URLSearchParams({ username: form.username.value, password: form.password.value }),
   });
   if (response.ok) {
-    location.replace(`./${location.hash}`);
+    location.replace(destination);
   } else {
     problem.textContent = `${(await response.json()).detail}.`;
     form.password.select();
   }
+  return response.ok;
 }
 
-form.addEventListener('submit', (event) => {
+function offerUntilAnswered() {
+  offer().catch(() => {
+    problem.textContent = `${NO_ANSWER} Retrying…`;
+    setTimeout(offerUntilAnswered, RETRY);
+  });
+}
+
+form.addEventListener('submit', async (event) => {
   event.preventDefault();
+  const button = form.querySelector('button');
+  button.disabled = true;
   problem.textContent = '';
-  submit().catch(() => (problem.textContent = NO_ANSWER));
+  button.disabled = await submit().catch(() => {
+    problem.textContent = NO_ANSWER;
+    return false;
+  });
 });
-offer().catch(() => (problem.textContent = NO_ANSWER));
+offerUntilAnswered();

@@ -1,9 +1,11 @@
 import { Component, h } from './preact.module.js';
-import { Live, server } from './api.js';
+import { server } from './api.js';
 import { preview } from './body.js';
-import { act } from './bulk.js';
+import { question } from './bulk.js';
+import { ask } from './dialog.js';
 import { named, SearchField, tags, unseenHead, when } from './elements.js';
-import { count } from './format.js';
+import { count, messages } from './format.js';
+import { PagedQuery } from './query.js';
 import { address, filter } from './route.js';
 import { capitalized, groupWords, stateNames } from './states.js';
 
@@ -15,6 +17,7 @@ const {
   h2,
   input,
   label,
+  li,
   option,
   p,
   section,
@@ -27,147 +30,110 @@ const {
   th,
   thead,
   tr,
+  ul,
 } = tags;
 
 const PAGE = 50;
 /** The maximum number of messages that the server counts in a group. */
 const MAX_COUNTED = 1000;
-
-/** @typedef {Partial<Schemas['MessageGroupPage']>} MessageGroupsState */
+const MAX_NAMED = 10;
 
 /**
  * The message groups or channels of a FIFO queue: which are blocked, by which message, and until when.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'clock' | 'changed'>, MessageGroupsState>}
+ * @extends {Component<QueueProps>}
  */
 export class MessageGroupsScreen extends Component {
-  /** @type {MessageGroupsState} */
-  state = {};
-  restsUntil = 0;
+  groups = new PagedQuery(this, (limit, previous) => this.load(limit, previous?.next), {
+    key: () => this.props.route.filters,
+    size: PAGE,
+    idOf: ({ name }) => name,
+    cost: 50,
+  });
+  /** The counts of the last answer, which keep the search form in place while the next one loads. */
+  counts = { total: 0, blocked: 0 };
 
-  componentDidMount() {
-    this.live = new Live(() => performance.now() < this.restsUntil || this.load());
+  async load(limit, after) {
+    const { api, clock, route } = this.props;
+    const { group, value: search, blocked, order } = route.filters;
+    const page = await api.get('/message-groups', { group, search, blocked, order, after, limit });
+    clock.set(page.now);
+    this.counts = page;
+    return { items: page.groups, next: page.next };
   }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  componentDidUpdate({ route }) {
-    if (JSON.stringify(route.filters) !== JSON.stringify(this.props.route.filters)) {
-      this.load();
-    }
-  }
-
-  async load() {
-    const {
-      api,
-      clock,
-      route: { filters },
-    } = this.props;
-    const limit = Math.min(500, Math.max(PAGE, this.state.groups?.length ?? 0));
-    const start = performance.now();
-    const page = await api
-      .get('/message-groups', {
-        group: filters.group,
-        search: filters.value,
-        blocked: filters.blocked,
-        order: filters.order,
-        limit,
-      })
-      .catch(() => undefined);
-    this.restsUntil = performance.now() + 50 * (performance.now() - start); // an open page must not burden the server
-    if (page && filters === this.props.route.filters) {
-      clock.set(page.now);
-      this.setState(page.next ? page : { ...page, next: undefined });
-    }
-  }
-
-  more = async () => {
-    const { group, value, blocked } = this.props.route.filters;
-    const page = await this.props.api.get('/message-groups', {
-      group,
-      search: value,
-      blocked,
-      after: this.state.next,
-      limit: PAGE,
-    });
-    this.setState(({ groups }) => ({ groups: [...groups, ...page.groups], next: page.next }));
-  };
 
   render() {
     const { route } = this.props;
-    const { groups, total, blocked, next } = this.state;
+    const { items: groups, next } = this.groups.data ?? {};
+    const { total, blocked } = this.counts;
     const { group, value = '', order = '', blocked: onlyBlocked } = route.filters;
     const { one, many, blocked: adjective } = groupWords(route.queue.api);
-    return (
-      groups &&
-      section(
-        { 'aria-label': capitalized(many), class: 'messages' },
-        total > 0 &&
-          form(
-            { class: 'filters', role: 'search', onSubmit: (event) => event.preventDefault() },
-            h(SearchField, {
-              placeholder: `Search ${many}`,
-              label: `Search ${many} by name`,
-              value,
-              search: (text) => filter({ value: text }),
+    return section(
+      { 'aria-label': capitalized(many), class: 'messages' },
+      total > 0 &&
+        form(
+          { class: 'filters', role: 'search', onSubmit: (event) => event.preventDefault() },
+          h(SearchField, {
+            placeholder: `Search ${many}`,
+            label: `Search ${many} by name`,
+            value,
+            search: (text) => filter({ value: text }),
+          }),
+          label(
+            { class: 'check' },
+            input({
+              type: 'checkbox',
+              checked: onlyBlocked === 'true',
+              onChange: (event) => filter({ blocked: event.target.checked ? 'true' : '' }),
             }),
-            label(
-              { class: 'check' },
-              input({
-                type: 'checkbox',
-                checked: onlyBlocked === 'true',
-                onChange: (event) => filter({ blocked: event.target.checked ? 'true' : '' }),
-              }),
-              `${capitalized(adjective)} only`,
-            ),
-            select(
-              { 'aria-label': 'Order', value: order, onChange: (event) => filter({ order: event.target.value }) },
-              option({ value: '' }, 'Longest waiting first'),
-              option({ value: 'received' }, 'Most received first'),
-            ),
-            span(
-              { class: 'note' },
-              `${count(blocked)} of ${count(total)} ${many} ${blocked === 1 ? 'is' : 'are'} ${adjective}`,
+            `${capitalized(adjective)} only`,
+          ),
+          select(
+            { 'aria-label': 'Order', value: order, onChange: (event) => filter({ order: event.target.value }) },
+            option({ value: '' }, 'Longest waiting first'),
+            option({ value: 'received' }, 'Most received first'),
+          ),
+          span(
+            { class: 'note' },
+            `${count(blocked)} of ${count(total)} ${many} ${blocked === 1 ? 'is' : 'are'} ${adjective}`,
+          ),
+        ),
+      this.groups.notice(),
+      groups?.length > 0 &&
+        table(
+          { class: 'message-groups' },
+          thead(
+            tr(
+              th(capitalized(one)),
+              th({ class: 'number' }, 'Messages'),
+              th({ class: 'state' }, 'Next message'),
+              th({ class: 'wide' }, 'Body'),
+              th({ class: 'number wide' }, 'Received'),
+              th({ class: 'number' }, 'Waiting'),
+              unseenHead('Actions', 'choices'),
             ),
           ),
-        groups.length > 0 &&
-          table(
-            { class: 'message-groups' },
-            thead(
-              tr(
-                th(capitalized(one)),
-                th({ class: 'number' }, 'Messages'),
-                th({ class: 'state' }, 'Next message'),
-                th({ class: 'wide' }, 'Body'),
-                th({ class: 'number wide' }, 'Received'),
-                th({ class: 'number' }, 'Waiting'),
-                unseenHead('Actions', 'choices'),
-              ),
-            ),
-            tbody(groups.map((each) => this.row(each))),
-          ),
-        groups.length === 0 &&
-          div(
-            { class: 'empty' },
-            total === 0
-              ? [h2(`No ${many}`), p(`${capitalized(many)} appear here when this queue has messages.`)]
-              : [
-                  p(`No matching ${many}.`),
-                  a(
-                    { href: address({ queue: route.queue, filters: { group, view: 'message-groups' } }) },
-                    `Show all ${many}`,
-                  ),
-                ],
-          ),
-        next && button({ type: 'button', class: 'more', onClick: this.more }, 'Show more'),
-      )
+          tbody(groups.map((each) => this.row(each))),
+        ),
+      groups?.length === 0 &&
+        div(
+          { class: 'empty' },
+          total === 0
+            ? [h2(`No ${many}`), p(`${capitalized(many)} appear here when this queue has messages.`)]
+            : [
+                p(`No matching ${many}.`),
+                a(
+                  { href: address({ queue: route.queue, filters: { group, view: 'message-groups' } }) },
+                  `Show all ${many}`,
+                ),
+              ],
+        ),
+      next && button({ type: 'button', class: 'more', onClick: this.groups.more }, 'Show more'),
     );
   }
 
   /** @param {Schemas['MessageGroupView']} group */
-  row({ name, messages, first, blockedUntil, holder }) {
+  row({ name, messages: size, first, blockedUntil, holder }) {
     const {
       route: { queue, filters },
       clock,
@@ -180,7 +146,7 @@ export class MessageGroupsScreen extends Component {
         { class: 'name', dir: 'auto' },
         a({ class: 'row', href: address({ queue, filters: { group: filters.group, messageGroup: name } }) }, name),
       ),
-      td({ class: 'number' }, messages >= MAX_COUNTED ? `${count(MAX_COUNTED)}+` : count(messages)),
+      td({ class: 'number' }, size >= MAX_COUNTED ? `${count(MAX_COUNTED)}+` : count(size)),
       td(
         { class: 'state' },
         isBehindBatch ? named('inFlight', 'Waits for its batch') : named(state, stateNames(queue.api)[state]),
@@ -193,17 +159,13 @@ export class MessageGroupsScreen extends Component {
       td(
         { class: 'choices' },
         !server.readOnly && [
-          blockedUntil && button({ type: 'button', onClick: () => this.release(name) }, 'Release'),
+          (state === 'inFlight' || isBehindBatch) &&
+            button({ type: 'button', onClick: () => this.release(name) }, 'Release'),
           button(
             {
               type: 'button',
               title: 'Delete the next message so that the one after it can be delivered',
-              onClick: () =>
-                this.act('delete', [first], {
-                  title: `Skip the next message in ${name}?`,
-                  text: 'This deletes the message so that the one after it can be delivered.',
-                  action: 'Skip',
-                }),
+              onClick: () => this.skip(name, first),
             },
             'Skip',
           ),
@@ -212,37 +174,57 @@ export class MessageGroupsScreen extends Component {
     );
   }
 
-  /**
-   * Releases all messages of the group that are in flight, because the others would stay blocked behind the next one of
-   * them.
-   */
-  async release(name) {
-    const { queue, filters } = this.props.route;
-    const hidden = await Promise.all(
-      ['inFlight', 'delayed'].map((state) =>
-        this.props.api.get('/messages', { group: filters.group, messageGroup: name, state, limit: 500 }),
-      ),
-    );
-    this.act(
-      'release',
-      hidden.flatMap(({ messages }) => messages),
-      { title: `Release ${groupWords(queue.api).one} ${name}?` },
-    );
+  /** Returns the messages that block a group. It stays blocked while any of them is in flight. */
+  async inFlight(messageGroup) {
+    const { api, group } = this.props;
+    const found = [];
+    let after;
+    do {
+      const page = await api.get('/messages', { group: group.name, messageGroup, state: 'inFlight', after });
+      found.push(...page.messages);
+      after = page.next;
+    } while (after);
+    return found;
   }
 
-  act(action, messages, question) {
-    const { api, route, changed } = this.props;
-    act(
-      api,
-      route.filters.group,
-      action,
-      messages.map(({ key }) => key),
-      (result) => {
-        changed(result);
-        this.restsUntil = 0;
-        this.live?.now();
-      },
-      question,
-    );
+  release(name) {
+    const title = `Release ${groupWords(this.props.queue.api).one} ${name}?`;
+    const lookUp = async () => {
+      const batch = await this.inFlight(name);
+      return batch.length === 0
+        ? { text: 'None of its messages is in flight anymore.' }
+        : { ...question(this.props, 'release', batch), title, details: bodies(batch) };
+    };
+    ask({ title, action: 'Release', lookUp });
   }
+
+  /** @param {Message} first */
+  skip(name, first) {
+    const title = `Skip the next message in ${name}?`;
+    const lookUp = async () => {
+      const batch = await this.inFlight(name);
+      const skipped = batch.length > 0 ? batch : [first];
+      return {
+        run: question(this.props, 'delete', skipped).run,
+        details: bodies(skipped),
+        warning: batch.length > 0 && `A consumer may still be processing ${batch.length === 1 ? 'it' : 'them'}.`,
+        ...(skipped.length === 1
+          ? { text: 'This deletes the message so that the one after it can be delivered.' }
+          : {
+              title: `Skip a batch of ${messages(skipped.length)} in ${name}?`,
+              text: 'This deletes all of them, because each one blocks the messages that follow.',
+            }),
+      };
+    };
+    ask({ title, action: 'Skip', isDangerous: true, lookUp });
+  }
+}
+
+/** @param {Message[]} batch */
+function bodies(batch) {
+  return ul(
+    { class: 'batch' },
+    batch.slice(0, MAX_NAMED).map(({ body, decodedBody }) => li({ dir: 'auto' }, decodedBody ?? preview(body))),
+    batch.length > MAX_NAMED && li(`and ${count(batch.length - MAX_NAMED)} more`),
+  );
 }

@@ -1,12 +1,15 @@
 import { Component, h } from './preact.module.js';
-import { Live, server } from './api.js';
+import { server } from './api.js';
 import { Body, dump, fromBase64 } from './body.js';
-import { act, actionName, redriveQuestion } from './bulk.js';
+import { actionName, question } from './bulk.js';
 import { sendCommand } from './command.js';
+import { ask } from './dialog.js';
 import { closeLink, copyButton, mark, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
+import { Query } from './query.js';
 import { CAUSES, reasonList } from './reasons.js';
+import { canRedrive } from './recipients.js';
 import { address, NEW } from './route.js';
 import { searchedText } from './search.js';
 import { stateNames } from './states.js';
@@ -16,60 +19,50 @@ const { a, article, button, dd, div, dl, dt, h2, header, li, ol, p, pre, section
 /** The maximum length of a shell command. */
 const MAX_COMMAND = 100_000;
 
-/** @typedef {{ message?: Message, missing?: string }} MessageState */
+/**
+ * Reads a message, or only what has changed since the last read. A message that has left the queue keeps its content.
+ *
+ * @param {Pick<QueueProps, 'api' | 'route'>} place
+ * @param {string} key
+ * @param {Message} [before]
+ * @returns {Promise<Message>}
+ */
+export async function readMessage({ api, route }, key, before) {
+  if (before?.state === 'gone') {
+    return before;
+  }
+  try {
+    const path = /** @type {const} */ (`/messages/${encodeURIComponent(before?.key ?? key)}`);
+    return { ...before, ...(await api.get(path, { group: route.filters.group, body: !before })) };
+  } catch (failure) {
+    if (before && failure.status === 404) {
+      return { ...before, state: 'gone' };
+    }
+    throw failure;
+  }
+}
 
 /**
- * Everything about one message.
+ * Everything about one message. `edit` gets the message as shown, since it may leave the queue at any moment.
  *
- * @extends {Component<Omit<QueueProps, 'changes' | 'refresh'>, MessageState>}
+ * @extends {Component<QueueProps & { edit: (message: Message) => void }>}
  */
 export class MessagePanel extends Component {
-  /** @type {MessageState} */
-  state = {};
+  /** @type {Query<Message>} */
+  message = new Query(this, (before) => readMessage(this.props, this.props.route.message, before));
 
   componentDidMount() {
-    this.messageKey = this.props.route.message;
-    this.live = new Live(() => this.load());
     focusPanel();
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  async load() {
-    const { api, route } = this.props;
-    try {
-      const message = await api.get(`/messages/${encodeURIComponent(this.messageKey)}`, {
-        group: route.filters.group,
-        body: !this.state.message,
-      });
-      this.messageKey = message.key; // finds it faster next time if it has been received
-      if (message.state === 'gone') {
-        this.live?.stop();
-      }
-      this.setState(({ message: before }) => ({ message: { ...before, ...message }, missing: undefined }));
-    } catch (failure) {
-      if (failure.status === 404) {
-        this.live?.stop();
-      }
-      this.setState({ missing: failure.message });
-    }
   }
 
   render() {
     const { route, clock } = this.props;
-    const { message, missing } = this.state;
+    const message = this.message.data;
     const close = closeLink(address({ queue: route.queue, filters: route.filters }));
     if (!message) {
-      return article(
-        { class: 'message', tabindex: -1, 'aria-label': 'Message' },
-        close,
-        missing && p({ class: 'empty' }, missing),
-      );
+      return article({ class: 'message', tabindex: -1, 'aria-label': 'Message' }, close, this.message.notice());
     }
-    const shown = missing ? { ...message, state: /** @type {const} */ ('gone') } : message;
-    const { state, visibleAt } = shown;
+    const { state, visibleAt } = message;
     const isHidden = state === 'inFlight' || state === 'delayed';
     const holder = state === 'inFlight' && message.history?.findLast((event) => event.client)?.client;
     return article(
@@ -91,7 +84,7 @@ export class MessagePanel extends Component {
           p({ dir: 'auto' }, message.cause.explanation),
         ),
       message.body !== undefined && [
-        this.actions(shown),
+        this.actions(message),
         h(Body, {
           body: message.body,
           decodedBody: message.decodedBody,
@@ -130,39 +123,24 @@ export class MessagePanel extends Component {
    */
   actions(message) {
     const { key, state, size: bytes } = message;
-    const {
-      api,
-      queue,
-      group,
-      route: { filters },
-      changed,
-    } = this.props;
+    const { queue, group, route, edit } = this.props;
+    const { filters } = route;
     const action = (name) =>
-      button(
-        {
-          type: 'button',
-          onClick: () =>
-            act(
-              api,
-              filters.group,
-              name,
-              [key],
-              changed,
-              name === 'redrive' && redriveQuestion(queue, 1, group, message.deadLetterSource),
-            ),
-        },
-        actionName(name),
-      );
+      button({ type: 'button', onClick: () => ask(question(this.props, name, [message])) }, actionName(name));
     const isThere = state !== 'gone' && !server.readOnly;
     return div(
       { class: 'actions of' },
       !server.readOnly &&
         !message.binary &&
         a(
-          { class: 'button', href: address({ queue, message: NEW, filters: { ...filters, from: key } }) },
+          {
+            class: 'button',
+            href: address({ queue, message: NEW, filters: { ...filters, from: key } }),
+            onClick: () => edit(message),
+          },
           'Edit and resend',
         ),
-      isThere && (queue.sources.length > 0 || group.deadLettersOf) && action('redrive'),
+      isThere && canRedrive(queue, group, [message]) && action('redrive'),
       isThere && state !== 'visible' && action('release'),
       isThere && action('delete'),
       queue.api === 'SQS' &&

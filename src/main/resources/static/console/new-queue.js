@@ -2,6 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get, request, server } from './api.js';
 import { tags } from './elements.js';
 import { AttributesForm } from './attributes-form.js';
+import { ONCE, Query } from './query.js';
 import { attributeNames, FIFO_CONFIG, queueFormat } from './schema.js';
 import { address, filter, numberedAccount } from './route.js';
 import { groupWords } from './states.js';
@@ -27,8 +28,6 @@ function ociQueue(displayName, fifo, attributes) {
  *   fifo: boolean,
  *   account?: string,
  *   region?: string,
- *   apis?: Schemas['Api'][],
- *   format?: object,
  * }} NewQueueState
  */
 
@@ -40,12 +39,14 @@ function ociQueue(displayName, fifo, attributes) {
 export class NewQueueScreen extends Component {
   /** @type {NewQueueState} */
   state = { name: '', fifo: false, account: numberedAccount() };
+  apis = new Query(this, () => get('/apis'), ONCE);
+  format = new Query(this, () => queueFormat(this.props.filters.api ?? 'SQS'), {
+    ...ONCE,
+    key: () => this.props.filters.api,
+  });
 
-  async componentDidMount() {
+  componentDidMount() {
     document.title = 'New queue · Polyqueue';
-    this.load();
-    const { apis } = await get('/apis');
-    this.setState({ apis });
   }
 
   componentDidUpdate({ filters }) {
@@ -58,13 +59,7 @@ export class NewQueueScreen extends Component {
       if (this.props.filters.api === 'OCI') {
         this.setState({ account: numberedAccount(), region: undefined });
       }
-      this.load();
     }
-  }
-
-  async load() {
-    this.setState({ format: undefined });
-    this.setState({ format: await queueFormat(this.props.filters.api ?? 'SQS') });
   }
 
   create = async (attributes) => {
@@ -73,7 +68,7 @@ export class NewQueueScreen extends Component {
     const queue = await request(
       'POST',
       '/queues',
-      { api, account, region },
+      { api, account: account || undefined, region: region || undefined },
       api === 'OCI' ? ociQueue(name, fifo, attributes) : { ...named(name, fifo), ...attributes },
     );
     location.assign(address({ queue }));
@@ -83,7 +78,8 @@ export class NewQueueScreen extends Component {
     const {
       filters: { api = 'SQS' },
     } = this.props;
-    const { apis, format, name, fifo, account, region } = this.state;
+    const format = this.format.data;
+    const { name, fifo, account, region } = this.state;
     if (server.readOnly) {
       return div(
         { class: 'empty' },
@@ -92,7 +88,7 @@ export class NewQueueScreen extends Component {
         a({ href: address({}) }, 'All queues'),
       );
     }
-    const defaults = apis?.find((each) => each.api === api);
+    const defaults = this.apis.data?.apis.find((each) => each.api === api);
     if (!format || !defaults) {
       return null;
     }

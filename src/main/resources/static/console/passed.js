@@ -1,17 +1,17 @@
 import { Component } from './preact.module.js';
-import { get, Live, server } from './api.js';
+import { get, server } from './api.js';
 import { columnCells, columnHeads, columnsOf } from './columns.js';
 import { tags } from './elements.js';
 import { addressInTail, eventName, howToRemember, keyOf, moment } from './entries.js';
 import { count, messages } from './format.js';
+import { Query } from './query.js';
 import { address } from './route.js';
+import { selection } from './search.js';
 import { excerpt } from './text.js';
 
 const { a, div, h2, p, section, table, tbody, td, th, thead, tr } = tags;
 
 const SHOWN = 50;
-
-/** @typedef {{ entries?: Schemas['TailEntry'][], hasMore?: boolean }} PassedState */
 
 /**
  * The latest messages that have left a queue, or its children if there are none.
@@ -19,61 +19,45 @@ const SHOWN = 50;
  * @extends {Component<Pick<QueueProps, 'queue' | 'group'> & {
  *   filters: Filters,
  *   children?: import('./preact.module.js').ComponentChildren,
- * }, PassedState>}
+ * }>}
  */
 export class PassedThrough extends Component {
-  /** @type {PassedState} */
-  state = { entries: server.testTools ? undefined : [] };
-  /** Everything up to this number has been read. */
-  cursor = 0;
+  /** @type {Query<{ entries: Schemas['TailEntry'][], hasMore?: boolean, cursor?: number }>} */
+  passed = new Query(this, (before) => (server.testTools ? this.load(before ?? {}) : { entries: [] }));
 
-  componentDidMount() {
-    if (server.testTools) {
-      this.live = new Live(() => this.load());
-    }
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  async load() {
+  /** Everything up to the number `cursor` has been read. */
+  async load({ entries = [], hasMore = false, cursor = 0 }) {
     const { queue, group, filters } = this.props;
     const { api, account, region, name, key, groups } = queue;
     const owners = groups.filter((each) => !each.deadLettersOf);
     const owner = owners.find((each) => each.name === (group.deadLettersOf ?? group.name));
-    try {
-      const page = await get('/tail', {
-        show: 'departures',
-        api,
-        account,
-        region,
-        queue: key,
-        consumerGroup: owners.length > 1 ? owner.displayName : undefined,
-        ...selection(filters),
-        messageGroup: filters.messageGroup,
-        field: columnsOf(filters).join(),
-        after: this.cursor,
-        limit: SHOWN,
-      });
-      const own = page.entries.filter(
-        ({ event }) => event.queue && (event.queue !== name) === Boolean(group.deadLettersOf),
-      );
-      const all = [...own.reverse(), ...((page.next === undefined && this.state.entries) || [])];
-      this.cursor = page.cursor < this.cursor ? 0 : page.cursor; // numbers begin again after a restart
-      this.setState({
-        entries: all.slice(0, SHOWN),
-        hasMore: this.state.hasMore || page.next !== undefined || all.length > SHOWN,
-      });
-    } catch {
-      // The banner reports a server that is not responding
-      this.setState({ entries: this.state.entries ?? [] });
-    }
+    const page = await get('/tail', {
+      show: 'departures',
+      api,
+      account,
+      region,
+      queue: key,
+      consumerGroup: owners.length > 1 ? owner.displayName : undefined,
+      ...selection(filters),
+      messageGroup: filters.messageGroup,
+      field: columnsOf(filters).join(),
+      after: cursor,
+      limit: SHOWN,
+    });
+    const own = page.entries.filter(
+      ({ event }) => event.queue && (event.queue !== name) === Boolean(group.deadLettersOf),
+    );
+    const all = [...own.reverse(), ...(page.next === undefined ? entries : [])];
+    return {
+      entries: all.slice(0, SHOWN),
+      hasMore: hasMore || page.next !== undefined || all.length > SHOWN,
+      cursor: page.cursor < cursor ? 0 : page.cursor, // numbers begin again after a restart
+    };
   }
 
   render() {
     const { queue, group, filters, children } = this.props;
-    const { entries, hasMore } = this.state;
+    const { entries, hasMore } = this.passed.data ?? {};
     const isSearch = Boolean(filters.value || filters.messageGroup);
     if (!server.testTools && children && !isSearch && !group.deadLettersOf && queue.deleted > 0) {
       return div(
@@ -87,7 +71,7 @@ export class PassedThrough extends Component {
       );
     }
     if (!entries?.length) {
-      return entries && children;
+      return (entries || this.passed.refusal || this.passed.isLost) && children;
     }
     const columns = columnsOf(filters);
     return section(
@@ -124,13 +108,4 @@ export class PassedThrough extends Component {
       ),
     );
   }
-}
-
-/**
- * The text, JSON field or attribute that an address searches for, as the server names it.
- *
- * @param {Filters} filters
- */
-export function selection({ by, name, value }) {
-  return !value ? {} : !by ? { search: value } : name ? { [`${by}.${name}`]: value } : {};
 }

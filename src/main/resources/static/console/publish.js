@@ -1,12 +1,14 @@
-import { Component } from './preact.module.js';
-import { get, Live } from './api.js';
-import { attributeFields, description, newId } from './compose.js';
-import { reveal, tags } from './elements.js';
+import { Component, h } from './preact.module.js';
+import { get } from './api.js';
+import { tags } from './elements.js';
 import { eventName } from './entries.js';
+import { Form } from './form.js';
+import { attributeFields, description, MESSAGE_LABELS, newId, textField } from './message-fields.js';
+import { Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
-const { a, button, code, div, form, h2, input, label, li, ol, p, section, small, textarea } = tags;
+const { a, code, div, h2, input, label, li, ol, p, section, small } = tags;
 
 const MAX_NAMED = 10;
 const ATTRIBUTE_TYPES = {
@@ -16,8 +18,7 @@ const ATTRIBUTE_TYPES = {
 
 /**
  * @typedef {{ body: string, attributes: Schemas['Attribute'][], subject?: string, tag?: string, messageGroup?: string,
- *   deduplicationId?: string, sending?: boolean, problem?: string, id?: string, events?: Schemas['EventView'][],
- *   unknown?: string }} PublishState
+ *   deduplicationId?: string, id?: string }} PublishState
  */
 
 /**
@@ -32,58 +33,36 @@ const ATTRIBUTE_TYPES = {
 export class PublishForm extends Component {
   /** @type {PublishState} */
   state = { body: '', attributes: [], ...this.ids() };
+  /** Keeps polling, because pushes to endpoints end later and may be retried. */
+  past = new Query(this, () => this.load(), {
+    key: () => this.state.id,
+    every: (past) => (past ? undefined : Infinity),
+  });
 
-  componentWillUnmount() {
-    this.live?.stop();
+  load() {
+    const { id } = this.state;
+    return id ? get('/tail/message', { id, account: this.props.topic.account }) : undefined;
   }
 
   ids() {
     return { deduplicationId: this.props.topic.fifo ? newId() : undefined };
   }
 
-  change = (changes) => this.setState({ ...changes, problem: undefined });
+  change = (changes) => this.setState(changes);
 
-  publish = async (event) => {
-    event.preventDefault();
+  publish = async () => {
     const { body, attributes } = this.state;
     const fields = this.fields()
       .filter(([name]) => this.state[name])
       .map(([name]) => [name, this.state[name]]);
-    this.live?.stop();
-    this.setState({ sending: true, problem: undefined, id: undefined, events: undefined, unknown: undefined });
-    try {
-      const { id } = await this.props.publish({
-        body,
-        attributes: attributes.filter(({ name, value }) => name || value),
-        ...Object.fromEntries(fields),
-      });
-      this.setState({ sending: false, id, ...this.ids() }, () => {
-        this.live = new Live(() => this.follow(id));
-      });
-    } catch (failure) {
-      this.setState({ sending: false, problem: failure.message });
-    }
+    this.setState({ id: undefined });
+    const { id } = await this.props.publish({
+      body,
+      attributes: attributes.filter(({ name, value }) => name || value),
+      ...Object.fromEntries(fields),
+    });
+    this.setState({ id, ...this.ids() });
   };
-
-  /**
-   * Pushes to endpoints end later and may be retried, so this is repeated for as long as a subscription has waiting
-   * messages.
-   */
-  async follow(id) {
-    const isSettled = this.props.topic.subscriptions.every(({ waiting }) => waiting === 0);
-    try {
-      const { history } = await get('/tail/message', { id, account: this.props.topic.account });
-      this.setState((state) => (state.id === id ? { events: latestOfEach(history) } : null));
-      if (isSettled && id === this.state.id) {
-        this.live?.stop();
-      }
-    } catch (failure) {
-      if (failure.status === 404) {
-        this.live?.stop();
-        this.setState({ unknown: failure.message });
-      }
-    }
-  }
 
   fields() {
     const { api, fifo } = this.props.topic;
@@ -96,21 +75,24 @@ export class PublishForm extends Component {
 
   render() {
     const { topic, close } = this.props;
-    const { body, attributes, sending, problem, id } = this.state;
+    const { body, attributes, id } = this.state;
     return section(
       { class: 'publish' },
-      form(
-        { class: 'compose', 'aria-label': 'Publish a message', onSubmit: this.publish },
+      h(
+        Form,
+        {
+          kind: 'compose',
+          'aria-label': 'Publish a message',
+          action: 'Publish',
+          labels: MESSAGE_LABELS,
+          submit: this.publish,
+          cancel: close,
+          cancelLabel: 'Close',
+        },
         h2('Publish a message'),
         label(
           'Body',
-          textarea({
-            value: body,
-            rows: 5,
-            spellcheck: false,
-            dir: 'auto',
-            onInput: (event) => this.change({ body: event.target.value }),
-          }),
+          textField(body, (text) => this.change({ body: text }), { rows: 5, dir: 'auto' }),
         ),
         div({ class: 'under' }, small(description(body))),
         attributeFields(attributes, ATTRIBUTE_TYPES[topic.api], this.change),
@@ -131,19 +113,15 @@ export class PublishForm extends Component {
           ),
         ),
         p({ class: 'note recipients' }, `Recipients: every subscription whose filter matches (${subscribers(topic)})`),
-        problem && p({ class: 'alarm', role: 'alert', ref: reveal }, problem),
-        p(
-          { class: 'actions' },
-          button({ type: 'submit', class: 'main', disabled: sending }, 'Publish'),
-          button({ type: 'button', onClick: close }, 'Close'),
-        ),
       ),
       div({ role: 'status' }, id && this.outcomes()),
     );
   }
 
   outcomes() {
-    const { id, events, unknown } = this.state;
+    const { id } = this.state;
+    const events = this.past.data && latestOfEach(this.past.data.history);
+    const unknown = this.past.refusal?.message;
     const link = a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id));
     // A duplicate gets the ID of the original, so the other events are those of the original.
     if (events?.some(({ type }) => type === 'deduplicated')) {

@@ -1,19 +1,21 @@
 import { Component, h } from './preact.module.js';
 import { Activity } from './activity.js';
-import { Live, QueueApi, server } from './api.js';
-import { repeatWarning, TaskNotice } from './bulk.js';
+import { QueueApi, server } from './api.js';
+import { redriveWarning, TaskNotice } from './bulk.js';
 import { CausesScreen } from './causes.js';
+import { Action } from './change.js';
 import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
 import { DroppedNotice } from './dropped.js';
-import { copyButton, curves, linkList, mark, reveal, staleCountsNotice, tags } from './elements.js';
+import { copyButton, curves, dismissButton, linkList, mark, reveal, staleCountsNotice, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
 import { ConsumerGroups, groupName } from './groups.js';
 import { ImportPanel } from './import.js';
 import { MessageList } from './list.js';
 import { MessageGroupsScreen } from './message-groups.js';
 import { MessagePanel } from './message.js';
+import { Query, refreshAll } from './query.js';
 import { ownerOf } from './recipients.js';
 import { address, IMPORT, NEW } from './route.js';
 import { Settings } from './settings.js';
@@ -52,7 +54,7 @@ const REAL_TIME = new Clock();
 /** How long a finished background task stays visible, in milliseconds. */
 const RECENT = 10 * 60_000;
 
-/** @typedef {{ changes: number, queue?: Queue, missing?: string, result?: string }} QueueState */
+/** @typedef {{ result?: string, edited?: Message }} QueueState */
 
 /**
  * A queue, its messages, and one of them if the address names it.
@@ -61,28 +63,30 @@ const RECENT = 10 * 60_000;
  */
 export class QueueScreen extends Component {
   /** @type {QueueState} */
-  state = { changes: 0 };
+  state = {};
   api = new QueueApi(this.props.route.queue);
+  /** @type {Query<Queue>} */
+  details = new Query(this, (before) => this.load(before));
   clock = new Clock();
   rates = new Rates();
 
-  componentDidMount() {
-    this.live = new Live(() => this.refresh());
-  }
+  report = (result) => this.setState({ result });
 
-  componentWillUnmount() {
-    this.live?.stop();
+  /** @param {Queue} [before] */
+  async load(before) {
+    const queue = await this.api.get('');
+    document.title = `${queue.name} · Polyqueue`;
+    this.rates.add({ sent: queue.sent, deleted: queue.deleted });
+    this.clock.set(queue.now);
+    if (before && finishedWork(queue).some((each) => !finishedWork(before).includes(each))) {
+      setTimeout(refreshAll); // once this answer is stored
+    }
+    return queue;
   }
-
-  /** Refreshes the queue after an action on messages, and shows the result if one is given. */
-  changed = (result) => {
-    this.setState(({ changes }) => ({ result, changes: changes + 1 }));
-    this.live?.now();
-  };
 
   /** The consumer group whose messages are shown: the one in the address, or else the first that gets messages. */
   group() {
-    const { groups } = this.state.queue;
+    const { groups } = this.details.data;
     return (
       groups.find(({ name }) => name === this.props.route.filters.group) ??
       groups.find(({ displayName }) => displayName && displayName === this.props.route.filters.group) ??
@@ -93,7 +97,7 @@ export class QueueScreen extends Component {
 
   /** Whether the page is about one consumer group or its dead letters, rather than the whole queue. */
   isGroupPage() {
-    const isPart = this.state.queue.consumerGroupCount > 1 || Boolean(this.group().deadLettersOf);
+    const isPart = this.details.data.consumerGroupCount > 1 || Boolean(this.group().deadLettersOf);
     return isPart && !QUEUE_VIEWS.includes(this.props.route.filters.view);
   }
 
@@ -102,96 +106,45 @@ export class QueueScreen extends Component {
     const { route } = this.props;
     const group = this.group();
     const given = route.filters.group; // the tail knows only display names
-    return (given ? given !== group.displayName : group === this.state.queue.groups[0])
+    return (given ? given !== group.displayName : group === this.details.data.groups[0])
       ? route
       : { ...route, filters: { ...route.filters, group: group.name } };
   }
 
-  /** Gets the counts again. */
-  async refresh() {
-    try {
-      const queue = await this.api.get('');
-      document.title = `${queue.name} · Polyqueue`;
-      this.rates.add({ sent: queue.sent, deleted: queue.deleted });
-      this.clock.set(queue.now);
-      this.setState({ queue });
-    } catch (failure) {
-      if (failure.status === 404) {
-        this.live?.stop();
-        this.setState({ missing: failure.message });
-      }
-    }
-  }
-
   render() {
-    const { queue, missing } = this.state;
-    if (missing) {
-      return div({ class: 'empty' }, h1('Queue not found'), p(missing), a({ href: address({}) }, 'All queues'));
-    }
+    const { data: queue, refusal } = this.details;
     if (!queue) {
-      return null;
+      return refusal?.status === 404
+        ? div({ class: 'empty' }, h1('Queue not found'), p(refusal.message), a({ href: address({}) }, 'All queues'))
+        : this.details.notice();
     }
-    const route = this.route();
+    const { api, clock, report } = this;
+    const props = { api, route: this.route(), queue, group: this.group(), clock, report };
+    const { message } = props.route;
     return [
       this.heading(queue),
       queue.groups.some((group) => group.visible === undefined) && staleCountsNotice(queue),
       queue.groups.length > 1 && this.groupMenu(queue),
       this.tabs(queue),
-      this.view(queue) ??
-        div(
-          { class: `split ${route.message ? 'open' : ''}` },
-          h(MessageList, {
-            api: this.api,
-            route,
-            queue,
-            clock: this.clock,
-            group: this.group(),
-            changed: this.changed,
-            changes: this.state.changes,
-          }),
-          route.message && this.panel(queue),
-        ),
+      view(props) ??
+        div({ class: `split ${message ? 'open' : ''}` }, h(MessageList, props), message && this.panel(props)),
     ];
   }
 
-  /** Returns the content of the selected tab, unless that is the message list. */
-  view(queue) {
-    const {
-      api,
-      clock,
-      changed,
-      state: { changes },
-    } = this;
-    const route = this.route();
-    const refresh = () => this.live?.now();
-    switch (route.filters.view) {
-      case 'message-groups':
-        return h(MessageGroupsScreen, { api, route, clock, changed });
-      case 'causes':
-        return h(CausesScreen, { api, route, queue, group: this.group(), clock, changed, changes });
-      case 'groups':
-        return queue.fifo ? undefined : h(ConsumerGroups, { queue, api, refresh });
-      case 'triggers':
-        return h(Triggers, { queue, clock });
-      case 'activity':
-        return h(Activity, { queue, api, route });
-      case 'settings':
-        return h(Settings, { queue, api, refresh });
-      default:
-        return undefined;
-    }
-  }
-
-  /** Returns the side panel, with a message or the form for a new one. */
-  panel(queue) {
-    const route = this.route();
-    const { api, clock } = this;
-    return route.message === IMPORT
-      ? !server.readOnly && h(ImportPanel, { api, route, queue, group: this.group(), changed: this.changed })
-      : route.message === NEW
+  /**
+   * Returns the side panel, with a message or the form for a new one.
+   *
+   * @param {QueueProps} props
+   */
+  panel(props) {
+    const { message, filters } = props.route;
+    const { edited } = this.state;
+    return message === IMPORT
+      ? !server.readOnly && h(ImportPanel, props)
+      : message === NEW
         ? !server.readOnly &&
-          h(ComposePanel, { key: route.filters.from, api, route, queue, group: this.group(), changed: this.changed })
-        : h(MessagePanel, { key: route.message, api, route, queue, clock, group: this.group(), changed: this.changed });
+          h(ComposePanel, { ...props, key: filters.from, seen: edited?.key === filters.from ? edited : undefined })
+        : h(MessagePanel, { ...props, key: message, edit: (shown) => this.setState({ edited: shown }) });
   }
 
   /**
@@ -217,7 +170,7 @@ export class QueueScreen extends Component {
     const sibling = (other) => address({ queue: { api, account, region, key: other } });
     const { result } = this.state;
     const overview = address({ queue, filters: { view: queue.consumerGroupCount > 1 ? 'groups' : '' } });
-    const isMoving = redrive && (redrive.status === 'RUNNING' || redrive.status === 'CANCELLING');
+    const isMoving = redrive && isRunning(redrive);
     return [
       div(
         { class: 'heading' },
@@ -274,21 +227,12 @@ export class QueueScreen extends Component {
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks
         .filter((task) => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
-        .map((task) => h(TaskNotice, { key: task.id, api: this.api, task, refresh: () => this.live?.now() })),
+        .map((task) => h(TaskNotice, { key: task.id, api: this.api, task })),
       result &&
         div(
           { class: 'notice', role: 'status' },
           span(result),
-          button(
-            {
-              type: 'button',
-              class: 'quiet',
-              'aria-label': 'Dismiss',
-              title: 'Dismiss',
-              onClick: () => this.setState({ result: undefined }),
-            },
-            '×',
-          ),
+          dismissButton(() => this.report()),
         ),
     ];
   }
@@ -326,12 +270,7 @@ export class QueueScreen extends Component {
           : `Returned ${count(moved)} of ${count(toMove)} dead letters`,
       ),
       failure && span({ class: 'alarm' }, failure),
-      isMoving &&
-        !server.readOnly &&
-        button(
-          { type: 'button', onClick: () => this.api.request('DELETE', '/redrive').then(() => this.live?.now()) },
-          'Stop',
-        ),
+      isMoving && !server.readOnly && h(Action, { label: 'Stop', run: () => this.api.request('DELETE', '/redrive') }),
     );
   }
 
@@ -412,7 +351,7 @@ export class QueueScreen extends Component {
   }
 
   purge = () => {
-    const { queue } = this.state;
+    const queue = this.details.data;
     const { name: group, displayName, deadLettersOf } = this.group();
     const isAll = queue.groups.length === 1;
     const hasGroups = queue.consumerGroupCount > 1;
@@ -426,39 +365,75 @@ export class QueueScreen extends Component {
       text: `This deletes all messages in the ${kind} “${name}”, ${hidden}.${isAll ? '' : kept}`,
       name,
       action: 'Purge',
-      run: () => this.api.request('POST', '/purge', { group: isAll ? '' : group }).then(() => this.changed()),
+      run: () => this.api.request('POST', '/purge', { group: isAll ? undefined : group }).then(() => this.report()),
     });
   };
 
   remove = () => {
-    const { queue } = this.state;
+    const queue = this.details.data;
     ask({
       title: `Delete ${queue.name}?`,
       text: 'This deletes the queue and all its messages.',
       name: queue.name,
       action: 'Delete',
       run: async () => {
-        this.live?.stop(); // it would ask for a queue that no longer exists
         await this.api.request('DELETE', '');
         location.assign(address({}));
       },
     });
   };
 
-  redrive = async () => {
-    const { queue } = this.state;
+  redrive = () => {
+    const queue = this.details.data;
     const target = queue.sources.length === 1 ? queue.sources[0] : `their source queues (${queue.sources.join(', ')})`;
     ask({
       title: 'Redrive all dead letters?',
       text:
         `This returns ${messages(queue.visible)} to ${target},` +
         ' including any that are not shown here. Consumers can then receive them again.',
-      warning: await repeatWarning(this.api, {}),
+      lookUp: async () => ({ warning: await redriveWarning({ api: this.api, queue, group: this.group() }, {}) }),
       action: 'Redrive',
-      run: () => this.api.request('POST', '/redrive').then(() => this.live?.now()),
+      run: () => this.api.request('POST', '/redrive'),
     });
   };
 }
+
+/**
+ * Returns the content of the selected tab, unless that is the message list.
+ *
+ * @param {QueueProps} props
+ */
+function view(props) {
+  switch (props.route.filters.view) {
+    case 'message-groups':
+      return h(MessageGroupsScreen, props);
+    case 'causes':
+      return h(CausesScreen, props);
+    case 'groups':
+      return props.queue.fifo ? undefined : h(ConsumerGroups, props);
+    case 'triggers':
+      return h(Triggers, props);
+    case 'activity':
+      return h(Activity, props);
+    case 'settings':
+      return h(Settings, props);
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * Identifies the background work that has ended, and may have changed messages.
+ *
+ * @param {Queue} queue
+ */
+function finishedWork({ tasks, redrive }) {
+  const finished = tasks.filter(({ status, done, changed }) => status !== 'running' && done + changed > 0);
+  return [...finished.map(({ id }) => id), ...(redrive && !isRunning(redrive) ? [redrive.started] : [])];
+}
+
+/** @param {Schemas['RedriveView']} redrive */
+const isRunning = ({ status }) => status === 'RUNNING' || status === 'CANCELLING';
 
 /** @param {number} size */
 function deadLetters(size) {

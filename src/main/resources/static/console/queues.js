@@ -1,15 +1,15 @@
 import { Component, h } from './preact.module.js';
-import { get, Live, queueFileLink, server } from './api.js';
-import { ociCommand, SERVER } from './command.js';
+import { get, queueFileLink, server } from './api.js';
+import { ociCommand, SERVER, shell, sqsCommand } from './command.js';
 import { copyable, curves, linkList, mark, named, SearchField, staleCountsNotice, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates } from './format.js';
+import { PagedQuery } from './query.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 import { groupWords, sharedStateNames } from './states.js';
 
 const { a, button, div, h1, h2, input, label, option, p, select, small, span, table, tbody, td, th, thead, tr } = tags;
 
 const PAGE = 100;
-const MAX_LIVE = 1000;
 /** A consumer that pauses for no longer than this between receives counts as polling now. */
 const POLLING_SECONDS = 5;
 
@@ -20,63 +20,39 @@ const orders = (names) => [
   ['oldest', 'Oldest first'],
 ];
 
-/** @typedef {{ queues?: Schemas['QueueView'][], total: number, next?: string, failure?: string }} QueuesState */
-
 /**
  * The queues of all APIs.
  *
- * @extends {Component<{ filters: Filters }, QueuesState>}
+ * @extends {Component<{ filters: Filters }>}
  */
 export class QueuesScreen extends Component {
-  /** @type {QueuesState} */
-  state = { queues: undefined, total: 0, next: undefined, failure: undefined };
+  queues = new PagedQuery(this, (limit, previous) => this.load(limit, previous), {
+    key: () => this.props.filters,
+    keeps: true,
+    size: PAGE,
+    idOf: (queue) => address({ queue }),
+  });
   rates = new Rates();
   clock = new Clock();
 
   componentDidMount() {
     document.title = 'Queues · Polyqueue';
-    this.live = new Live(() => this.load());
   }
 
-  componentWillUnmount() {
-    this.live?.stop();
+  async load(limit, previous) {
+    const { search, api, empty, account, sort = 'worst' } = this.props.filters;
+    const { queues, total, next } = await get('/queues', {
+      search,
+      api,
+      empty,
+      account,
+      sort,
+      limit,
+      after: previous?.next,
+    });
+    this.sample([...(previous?.items ?? []), ...queues]);
+    return { items: queues, total, next };
   }
-
-  componentDidUpdate({ filters }) {
-    if (JSON.stringify(filters) !== JSON.stringify(this.props.filters)) {
-      this.load(0);
-    }
-  }
-
-  parameters() {
-    const { search, api, empty, account, sort } = this.props.filters;
-    return { search, api, empty, account, sort: sort ?? 'worst' };
-  }
-
-  /** Reloads the queues that are shown. */
-  async load(shown = this.state.queues?.length ?? 0) {
-    const asked = this.props.filters;
-    const limit = Math.min(MAX_LIVE, Math.max(PAGE, shown));
-    try {
-      const page = await get('/queues', { ...this.parameters(), limit });
-      if (asked !== this.props.filters) {
-        return;
-      }
-      this.sample(page.queues);
-      this.setState(({ queues, next }) =>
-        shown > MAX_LIVE
-          ? { queues: joined(page.queues, queues.slice(MAX_LIVE)), next, total: page.total, failure: undefined }
-          : { ...page, next: page.next, failure: undefined },
-      );
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
-  }
-
-  more = async () => {
-    const page = await get('/queues', { ...this.parameters(), limit: PAGE, after: this.state.next });
-    this.setState(({ queues }) => ({ queues: joined(queues, page.queues), next: page.next }));
-  };
 
   sample(queues) {
     const counters = {};
@@ -89,7 +65,7 @@ export class QueuesScreen extends Component {
 
   render() {
     const { filters } = this.props;
-    const { queues, total, next, failure } = this.state;
+    const { items: queues, total, next } = this.queues.data ?? {};
     const isFiltered = filters.search || filters.api || filters.empty;
     if (queues?.length === 0 && !isFiltered) {
       return filters.account ? emptyAccount(filters.account) : welcome();
@@ -145,12 +121,12 @@ export class QueuesScreen extends Component {
             a({ class: 'button', href: address({ screen: 'new', filters: { api: filters.api } }) }, 'New queue'),
         ),
       ),
-      failure && !queues && p({ class: 'empty' }, failure),
+      this.queues.notice(),
       staleCountsNotice(queues?.[0]),
       queues?.length === 0 &&
         div({ class: 'empty' }, p('No matching queues.'), a({ href: address({}) }, 'Show all queues')),
       queues?.length > 0 && this.list(queues),
-      next && button({ type: 'button', class: 'more', onClick: this.more }, 'Show more'),
+      next && button({ type: 'button', class: 'more', onClick: this.queues.more }, 'Show more'),
     ];
   }
 
@@ -270,12 +246,6 @@ export class QueuesScreen extends Component {
   }
 }
 
-/** A queue whose counts have changed between two pages may be on both. */
-function joined(queues, more) {
-  const known = new Set(queues.map((queue) => address({ queue })));
-  return [...queues, ...more.filter((queue) => !known.has(address({ queue })))];
-}
-
 function emptyAccount(account) {
   return div(
     { class: 'empty' },
@@ -326,15 +296,12 @@ function welcome() {
     h1('No queues yet'),
     p('Create your first queue with any SDK, or run one of these commands:'),
     h2('Amazon SQS'),
-    copyable(`curl '${SERVER}/?Action=CreateQueue&QueueName=hello'`),
-    copyable(
-      `AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x aws sqs create-queue --region us-east-1 --endpoint-url ${SERVER}` +
-        ' --queue-name hello',
-    ),
+    copyable(shell`curl ${`${SERVER}/?Action=CreateQueue&QueueName=hello`}`),
+    copyable(`${sqsCommand('create-queue', 'us-east-1')} --queue-name hello`),
     h2('OCI Queue'),
     copyable(ociCommand('', { displayName: 'hello', compartmentId: 'any' })),
     h2('Alibaba MNS'),
-    copyable(`curl -X PUT ${SERVER}/queues/hello -H 'x-mns-version: 2015-06-06'`),
+    copyable(shell`curl -X PUT ${SERVER}/queues/hello -H 'x-mns-version: 2015-06-06'`),
     p(
       'New queues appear automatically.',
       !server.readOnly && [' You can also ', a({ href: address({ screen: 'new' }) }, 'create one in the console'), '.'],

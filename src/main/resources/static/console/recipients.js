@@ -14,6 +14,16 @@ const consumerGroups = ({ groups }) => groups.filter((group) => !group.deadLette
 export const ownerOf = ({ groups }, group) => groups.find(({ name }) => name === group.deadLettersOf) ?? group;
 
 /**
+ * Whether a queue or its selected group is known to hold dead letters that can be returned.
+ *
+ * @param {Queue} queue
+ * @param {ConsumerGroup} group
+ * @param {Message[]} shown they name their source even after its redrive policy is removed
+ */
+export const canRedrive = (queue, group, shown) =>
+  queue.sources.length > 0 || Boolean(group.deadLettersOf) || shown.some((message) => message.deadLetterSource);
+
+/**
  * Names who gets a group's repaired messages: its consumer group or, if there is only one, the queue.
  *
  * @param {Queue} queue

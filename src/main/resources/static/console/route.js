@@ -21,7 +21,7 @@ export function current() {
     topic: screen && key ? { api, account, region, name: key } : undefined,
     queue: !screen && key ? { api, account, region, key } : undefined,
     message,
-    filters: Object.fromEntries(new URLSearchParams(query)),
+    filters: Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value)),
   };
 }
 

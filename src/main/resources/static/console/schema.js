@@ -1,4 +1,4 @@
-import { exchange, pause } from './api.js';
+import { exchange } from './api.js';
 
 /**
  * The JSON schema of queue files, `openapi/queues.schema.json`, from which the console builds its forms. Three phrases
@@ -6,14 +6,10 @@ import { exchange, pause } from './api.js';
  */
 let schema;
 
-/** Keeps trying, because no form can be shown without the schema. */
-const load = () =>
-  exchange(new URL('queues.schema.json', location.origin + location.pathname)).catch(() => pause().then(load));
-
 /** @param definition such as `ociConsumerGroup` */
 export async function format(definition) {
-  schema ??= load();
-  return (await schema).$defs[definition].properties;
+  schema ??= await exchange(new URL('queues.schema.json', location.origin + location.pathname));
+  return schema.$defs[definition].properties;
 }
 
 /** The members of OCI's `fifoConfig` that leave a choice. Forms show them as attributes of their own. */

@@ -4,8 +4,9 @@ import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js
 import { mark, SearchField, tags } from './elements.js';
 import { addressInTail, eventName, howToRemember, keyOf, sourceName } from './entries.js';
 import { count, duration } from './format.js';
-import { selection } from './passed.js';
+import { PagedQuery } from './query.js';
 import { address, filter } from './route.js';
+import { selection } from './search.js';
 import { stateNames } from './states.js';
 import { excerpt } from './text.js';
 
@@ -34,6 +35,7 @@ const {
 
 const PAGE = 50;
 const MAX_RESULTS = 1000;
+const INTERVAL = 10_000;
 /** How long a search runs before it asks whether to continue, in milliseconds. */
 const PATIENCE = 10_000;
 
@@ -59,7 +61,7 @@ const KINDS = [
  * @property {string} when
  */
 
-/** @typedef {{ found: Found[], next?: string | number, progress?: string, isForgotten?: boolean }} Step */
+/** @typedef {{ items: Found[], next?: string | number, progress?: string, isForgotten?: boolean }} Step */
 
 /** @returns {Promise<Step>} */
 async function stored(parameters, after, limit) {
@@ -67,7 +69,7 @@ async function stored(parameters, after, limit) {
   return {
     next,
     progress: `${count(queues - remaining)} of ${count(queues)} ${queues === 1 ? 'queue' : 'queues'} searched`,
-    found: results.map(({ api, account, region, queue, key, group, consumerGroup, dead, now, message }) => ({
+    items: results.map(({ api, account, region, queue, key, group, consumerGroup, dead, now, message }) => ({
       key: [api, account, region, key, group, message.id].join(' '),
       href: address({ queue: { api, account, region, key }, message: message.key, filters: { group } }),
       state: span(
@@ -92,7 +94,7 @@ async function departed(parameters, before, limit) {
   return {
     next,
     isForgotten: forgotten,
-    found: entries.reverse().map((entry) => ({
+    items: entries.reverse().map((entry) => ({
       key: keyOf(entry),
       href: addressInTail(entry),
       state: eventName(entry.event),
@@ -180,8 +182,6 @@ export class SearchScreen extends Component {
   }
 }
 
-/** @typedef {Step & { isSearching?: boolean, isDone?: boolean, failure?: string }} ResultsState */
-
 /**
  * The results of a search that the server answers in steps.
  *
@@ -191,51 +191,28 @@ export class SearchScreen extends Component {
  *   filters: Filters,
  *   step: (next: Step['next'], limit: number) => Promise<Step>,
  *   found: (texts: string[]) => void,
- * }, ResultsState>}
+ * }>}
  */
 class Results extends Component {
-  /** @type {ResultsState} */
-  state = { found: [], isSearching: true };
+  results = new PagedQuery(this, (limit, previous) => this.props.step(previous?.next, limit), {
+    size: PAGE,
+    idOf: ({ key }) => key,
+    patience: PATIENCE,
+    every: () => INTERVAL,
+    cost: 50,
+    merge: (polled, before) =>
+      polled.next !== undefined && polled.items.length < before.items.length ? before : polled,
+  });
 
-  componentDidMount() {
-    this.more();
+  componentDidUpdate() {
+    const found = this.results.data?.items;
+    found === this.reported || this.props.found((this.reported = found)?.map(({ text }) => text) ?? []);
   }
-
-  componentWillUnmount() {
-    this.run = undefined;
-  }
-
-  more = async () => {
-    const run = (this.run = {});
-    const end = performance.now() + PATIENCE;
-    let { found, next } = this.state;
-    const wanted = found.length + PAGE;
-    this.setState({ isSearching: true, failure: undefined });
-    try {
-      do {
-        const step = await this.props.step(next, wanted - found.length);
-        if (run !== this.run) {
-          return;
-        }
-        const known = new Set(found.map(({ key }) => key));
-        found = [...found, ...step.found.filter(({ key }) => !known.has(key))];
-        next = step.next;
-        this.setState({ ...step, found, isDone: next === undefined });
-      } while (next !== undefined && found.length < wanted && performance.now() < end);
-      this.props.found(found.map(({ text }) => text));
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
-    run === this.run && this.setState({ isSearching: false });
-  };
-
-  stop = () => {
-    this.run = undefined;
-    this.setState({ isSearching: false });
-  };
 
   render() {
-    const { found, progress, isSearching, isDone, isForgotten, failure } = this.state;
+    const { data, isLoading, refusal } = this.results;
+    const { items: found = [], progress, isForgotten } = data ?? {};
+    const isDone = data && data.next === undefined;
     return section(
       { class: 'results', 'aria-label': this.props.title },
       h2(
@@ -247,20 +224,21 @@ class Results extends Component {
         ),
       ),
       found.length > 0 && this.table(found),
-      failure && p({ class: 'alarm', role: 'alert' }, failure),
+      this.results.notice(),
       isDone && found.length === 0 && p({ class: 'note' }, 'No matching messages.'),
       isDone &&
         isForgotten &&
         p({ class: 'note' }, 'These results may be incomplete because the server keeps only recent history.'),
       !isDone &&
+        !refusal &&
         p(
           { class: 'progress' },
-          isSearching
-            ? ['Searching…', button({ type: 'button', onClick: this.stop }, 'Stop')]
+          isLoading
+            ? ['Searching…', button({ type: 'button', onClick: () => this.results.stop() }, 'Stop')]
             : [
                 'The search is incomplete.',
                 found.length < MAX_RESULTS
-                  ? button({ type: 'button', onClick: this.more }, 'Continue searching')
+                  ? button({ type: 'button', onClick: this.results.more }, 'Continue searching')
                   : ' Narrow your search to see the rest.',
               ],
         ),

@@ -1,5 +1,5 @@
 import { Component, h } from './preact.module.js';
-import { ColumnChooser } from './columns.js';
+import { ColumnChooser, fieldPath } from './columns.js';
 import { SearchField, tags } from './elements.js';
 import { CAUSES } from './reasons.js';
 import { filter } from './route.js';
@@ -27,9 +27,21 @@ const restrictions = (api) => ({
   messageGroup: capitalized(groupWords(api).one),
   source: 'Dead letters from',
   withoutAttribute: 'Without attribute',
+  emptyAttribute: 'With empty attribute',
   withoutSource: 'From no other queue',
   cause: 'Cause:',
 });
+
+/**
+ * The text, JSON field or attribute that an address searches for, as the server names it. The server ignores a blank
+ * text, so that is no search.
+ *
+ * @param {Filters} filters
+ */
+export function selection({ by, name = '', value }) {
+  const path = by === 'body' ? fieldPath(name) : name.trim();
+  return by ? (path && value ? { [`${by}.${path}`]: value } : {}) : value?.trim() ? { search: value } : {};
+}
 
 /**
  * Converts the filters in the address to the server's search parameters.
@@ -37,21 +49,18 @@ const restrictions = (api) => ({
  * @param {Filters} filters those in the address
  * @param {number} now the time of the account
  */
-export function criteria(
-  { state, order, group, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause },
-  now,
-) {
-  const text = !value ? {} : by ? name && { [`${by}.${name}`]: value } : { search: value };
+export function criteria(filters, now) {
+  const { state, group, sent, messageGroup, source, withoutAttribute, emptyAttribute, withoutSource, cause } = filters;
   return {
     state,
-    order,
     group,
     messageGroup,
     source,
     withoutAttribute,
     withoutSource,
     cause,
-    ...text,
+    ...(emptyAttribute && { [`attribute.${emptyAttribute}`]: '' }),
+    ...selection(filters),
     ...period(sent, now),
   };
 }
@@ -61,10 +70,9 @@ export function criteria(
  *
  * @param {Filters} filters
  */
-export function isSearch({ by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause }) {
-  return Boolean(
-    (value && (!by || name)) || sent || messageGroup || source || withoutAttribute || withoutSource || cause,
-  );
+export function isSearch(filters) {
+  const { state, group, ...others } = criteria(filters, 0);
+  return Boolean(filters.sent) || Object.values(others).some((value) => value !== undefined);
 }
 
 /**
@@ -82,7 +90,7 @@ function period(sent, now) {
   }
   if (sent.includes('~')) {
     const [sentAfter, sentBefore] = sent.split('~');
-    return { sentAfter, sentBefore };
+    return { sentAfter: sentAfter || undefined, sentBefore: sentBefore || undefined };
   }
   const midnight = new Date(now).setHours(0, 0, 0, 0);
   const [from, until] =
@@ -103,16 +111,17 @@ function period(sent, now) {
  * @param {string} api
  */
 export function described(
-  { state, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause },
+  { state, by, name, value, sent, messageGroup, source, withoutAttribute, emptyAttribute, withoutSource, cause },
   api,
 ) {
   const parts = [
     state && `are ${stateNames(api)[state]?.toLowerCase()}`,
-    value && !by && `contain “${value}”`,
-    value && by && name && `have ${name} = ${value}`,
+    value?.trim() && !by && `contain “${value}”`,
+    value && by && name?.trim() && `have ${name} = ${value === value.trim() ? value : `“${value}”`}`,
     messageGroup && `are in ${groupWords(api).one} ${messageGroup}`,
     source && `came from ${source}`,
     withoutAttribute && `have no ${withoutAttribute} attribute`,
+    emptyAttribute && `have an empty ${emptyAttribute} attribute`,
     withoutSource && 'came from no other queue',
     CAUSES[cause]?.[1],
     sent &&

@@ -1,7 +1,8 @@
 import { Component } from './preact.module.js';
-import { get, Live } from './api.js';
+import { get } from './api.js';
 import { mark, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates, size } from './format.js';
+import { Query } from './query.js';
 
 const { div, h1, h2, li, p, section, small, span, table, tbody, td, th, thead, tr, ul } = tags;
 
@@ -13,52 +14,38 @@ function purpose(name) {
   return name.startsWith('push') ? 'Publish to topics' : 'Send, receive, delete, change visibility';
 }
 
-/** @typedef {{ server?: Schemas['ServerView'], failure?: string }} ServerState */
-
 /**
  * Shows the state of the server and its database, and the normal values.
- *
- * @extends {Component<{}, ServerState>}
  */
 export class ServerScreen extends Component {
-  /** @type {ServerState} */
-  state = {};
+  server = new Query(this, () => this.load());
   clock = new Clock();
   rates = new Rates();
 
   componentDidMount() {
     document.title = 'Server · Polyqueue';
-    this.live = new Live(() => this.load());
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
   }
 
   async load() {
-    try {
-      const server = await get('/server');
-      this.clock.set(server.now);
-      this.rates.add(
-        Object.fromEntries(
-          server.executors.flatMap(({ name, requests, batches, seconds, failed, refused }) =>
-            Object.entries({ requests, batches, seconds, bad: failed + refused }).map(([measure, value]) => [
-              `${name} ${measure}`,
-              value,
-            ]),
-          ),
+    const server = await get('/server');
+    this.clock.set(server.now);
+    this.rates.add(
+      Object.fromEntries(
+        server.executors.flatMap(({ name, requests, batches, seconds, failed, refused }) =>
+          Object.entries({ requests, batches, seconds, bad: failed + refused }).map(([measure, value]) => [
+            `${name} ${measure}`,
+            value,
+          ]),
         ),
-      );
-      this.setState({ server, failure: undefined });
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
+      ),
+    );
+    return server;
   }
 
   render() {
-    const { server, failure } = this.state;
+    const server = this.server.data;
     if (!server) {
-      return failure && p({ class: 'empty', role: 'alert' }, failure);
+      return this.server.notice();
     }
     const { version, started, problems, databaseVersion, databaseSize } = server;
     return [

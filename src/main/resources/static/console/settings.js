@@ -5,39 +5,32 @@ import { queueAddress } from './command.js';
 import { copyButton, tags, when } from './elements.js';
 import { count, period, size } from './format.js';
 import { AttributesForm } from './attributes-form.js';
+import { ONCE, Query } from './query.js';
 import { attributeNames, isFixed, labelOf, queueFormat, unit } from './schema.js';
 import { address } from './route.js';
 
 const { a, button, dd, div, dl, dt, h2, pre, section, small, span } = tags;
 
-/** @typedef {{ format?: object, isOpen?: boolean }} SettingsState */
+/** @typedef {{ isOpen?: boolean }} SettingsState */
 
 /**
  * The attributes and tags of a queue, to read and to change.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'refresh'>, SettingsState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue'>, SettingsState>}
  */
 export class Settings extends Component {
   /** @type {SettingsState} */
   state = {};
-
-  async componentDidMount() {
-    this.setState({ format: await queueFormat(this.props.queue.api) });
-  }
+  format = new Query(this, () => queueFormat(this.props.queue.api), ONCE);
 
   close = () => this.setState({ isOpen: false });
 
-  save = async (changes) => {
-    if (Object.keys(changes).length > 0) {
-      await this.props.api.request('PATCH', '', {}, changes);
-      await this.props.refresh();
-    }
-    this.close();
-  };
+  save = async (changes) => Object.keys(changes).length > 0 && this.props.api.request('PATCH', '', {}, changes);
 
   render() {
     const { queue } = this.props;
-    const { format, isOpen } = this.state;
+    const { isOpen } = this.state;
+    const format = this.format.data;
     return div(
       { class: 'settings' },
       section(
@@ -63,13 +56,16 @@ export class Settings extends Component {
       fifo: queue.fifo,
       siblings: queue,
       values: present(queue, names),
+      latest: async () => present(await this.props.api.get(''), names),
       action: 'Save',
       submit: this.save,
+      done: this.close,
       cancel: this.close,
     });
   }
 }
 
+/** @param {Queue} queue */
 function present({ attributes, tags: given, deadLetterQueue, maxReceiveCount }, names) {
   const target = deadLetterQueue && { name: deadLetterQueue, maxReceiveCount: String(maxReceiveCount) };
   const values = { ...attributes, tags: given, freeformTags: given, deadLetterQueue: target, DlqPolicy: target };

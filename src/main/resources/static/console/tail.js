@@ -1,11 +1,12 @@
 import { Component, createRef, h } from './preact.module.js';
-import { get, Live, server } from './api.js';
+import { get, server } from './api.js';
 import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js';
 import { SearchField, tags } from './elements.js';
 import { eventName, howToRemember, isEmptyReceive, keyOf, moment, result, sourceName } from './entries.js';
 import { EntryPanel } from './entry.js';
 import { count } from './format.js';
 import { focusPanel } from './keys.js';
+import { Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address, filter } from './route.js';
 import { excerpt, highlighted } from './text.js';
@@ -16,8 +17,7 @@ const PAGE = 200;
 /** How many entries the page holds at most. The others are read again when somebody asks for them. */
 const MAX_ROWS = 1000;
 const INTERVAL = 1000;
-/** The pause before the next request, as a multiple of the last response time. It spares a busy server. */
-const COST_FACTOR = 4;
+const NAMES_INTERVAL = 30_000;
 
 const KINDS = [
   ['', 'Everything'],
@@ -28,16 +28,19 @@ const KINDS = [
 
 /** @typedef {Schemas['TailEntry']} Entry */
 /**
- * @typedef {object} TailState
- * @property {Entry[]} [entries] without a gap, the oldest first
+ * @typedef {object} Excerpt
+ * @property {Entry[]} entries without a gap, the oldest first
+ * @property {number} cursor everything up to this number has been read
  * @property {number} [earlier] if there may be earlier entries, the number that they come before
  * @property {boolean} [hasLater] whether there are entries that the page has no room for
- * @property {boolean} [isFollowing] whether new entries push old ones out and scroll into view
- * @property {boolean} [isPaused]
  * @property {boolean} [isForgotten]
+ * @property {string} [sought] the linked entry that has been looked for
+ */
+/**
+ * @typedef {object} TailState
+ * @property {boolean} isFollowing whether new entries push old ones out and scroll into view
+ * @property {boolean} [isPaused]
  * @property {boolean} [isRestarted]
- * @property {string[]} [names] of queues and topics
- * @property {string} [failure]
  */
 
 /**
@@ -48,43 +51,37 @@ const KINDS = [
  */
 export class TailScreen extends Component {
   /** @type {TailState} */
-  state = {};
+  state = { isFollowing: !this.props.filters.after };
+  /** @type {Query<Excerpt | undefined>} */
+  tail = new Query(this, (before, run) => (server.testTools ? this.load(before, run) : undefined), {
+    key: () => parameters(this.props.filters),
+    every: () => INTERVAL,
+    cost: 4,
+  });
+  names = new Query(this, () => this.loadNames(), {
+    key: () => this.props.filters.account,
+    every: () => NAMES_INTERVAL,
+  });
   log = createRef();
   /** @type {HTMLElement | undefined} */
   openRow;
-  /** Everything up to this number has been read. */
-  cursor = 0;
-  notBefore = 0;
+  /** @type {'earlier' | 'later' | undefined} the entries that the user is waiting for */
+  wanted;
 
   componentDidMount() {
     document.title = 'Tail · Polyqueue';
-    if (server.testTools) {
-      this.begin(!this.props.filters.after);
-      this.live = new Live(
-        () => this.state.isPaused || this.run.isBusy || performance.now() < this.notBefore || this.readOn(),
-        INTERVAL,
-      );
-      this.loadNames();
-      addEventListener('resize', this.resized);
-    }
+    addEventListener('resize', this.resized);
   }
 
   resized = () => this.forceUpdate();
 
   componentWillUnmount() {
     removeEventListener('resize', this.resized);
-    this.live?.stop();
   }
 
   componentDidUpdate({ filters }) {
-    if (!server.testTools) {
-      return;
-    }
     if (JSON.stringify(parameters(filters)) !== JSON.stringify(parameters(this.props.filters))) {
-      this.begin(!this.props.filters.after);
-    }
-    if (filters.account !== this.props.filters.account) {
-      this.loadNames();
+      this.setState({ isFollowing: !this.props.filters.after });
     }
     const log = this.log.current;
     if (log && this.isFollowing()) {
@@ -107,111 +104,110 @@ export class TailScreen extends Component {
 
   async loadNames() {
     const { account } = this.props.filters;
-    try {
-      const [{ queues }, { topics }] = await Promise.all([
-        get('/queues', { account, limit: 1000 }),
-        get('/topics', { account }),
-      ]);
-      this.setState({ names: [...queues, ...topics].map(({ name }) => name) });
-    } catch {
-      // the names in the tail itself are still offered
-    }
+    const [{ queues }, { topics }] = await Promise.all([
+      get('/queues', { account, limit: 1000 }),
+      get('/topics', { account }),
+    ]);
+    return [...queues, ...topics].map(({ name }) => name);
   }
 
-  /** Forgets what is shown, and reads from the start or the end. */
-  begin(isFollowing) {
-    this.run = { isBusy: true, isFirst: true };
-    this.cursor = Number(this.props.filters.after) || 0;
-    this.setState(
-      { entries: undefined, earlier: undefined, hasLater: false, isFollowing, isForgotten: false, failure: undefined },
-      () => this.readOn(),
+  read(range) {
+    return get('/tail', { ...parameters(this.props.filters), limit: PAGE, ...range });
+  }
+
+  /** @param {Excerpt | undefined} before */
+  async load(before, { step }) {
+    const { after } = this.props.filters;
+    const wanted = before && this.wanted;
+    const shown = await this.withLinkedEntry(
+      !before
+        ? await this.readOn({ entries: [], cursor: Number(after) || 0 }, !after)
+        : wanted === 'earlier'
+          ? await this.readEarlier(before)
+          : wanted === 'later'
+            ? await this.readOn(latest(before, MAX_ROWS - PAGE), false)
+            : this.state.isPaused
+              ? before
+              : await this.readOn(before, this.isFollowing()).then((now) => (this.state.isPaused ? before : now)),
     );
-  }
-
-  /** Gets a page; undefined if that has failed, or the filters have changed since. */
-  async read(range) {
-    const { run } = this;
-    const start = performance.now();
-    run.isBusy = true;
-    try {
-      const page = await get('/tail', { ...parameters(this.props.filters), limit: PAGE, ...range });
-      return run === this.run ? page : undefined;
-    } catch (failure) {
-      run === this.run && this.setState({ failure: failure.message });
-      return undefined;
-    } finally {
-      run.isBusy = false;
-      this.notBefore = performance.now() + COST_FACTOR * (performance.now() - start);
+    if (step()) {
+      wanted && this.keepInView(wanted === 'earlier' ? 'first' : 'last');
+      this.wanted = undefined;
     }
+    return shown;
   }
 
-  /** Appends the entries that have arrived since the last read. */
-  async readOn() {
-    const fromEnd = this.run.isFirst ? this.state.isFollowing : this.isFollowing();
-    const room = fromEnd ? PAGE : Math.min(PAGE, MAX_ROWS - (this.state.entries?.length ?? 0));
-    if (!fromEnd && room <= 0 && this.state.hasLater) {
-      return;
+  /**
+   * Appends the entries that have arrived since the last read.
+   *
+   * @param {Excerpt} shown
+   * @returns {Promise<Excerpt>}
+   */
+  async readOn(shown, fromEnd) {
+    const room = fromEnd ? PAGE : Math.min(PAGE, MAX_ROWS - shown.entries.length);
+    if (room <= 0 && shown.hasLater) {
+      return shown;
     }
     const page = await this.read({
-      after: this.cursor,
+      after: shown.cursor,
       order: fromEnd ? 'newest' : 'oldest',
       limit: Math.max(1, room),
     });
-    if (!page || (this.state.isPaused && !this.run.isFirst)) {
-      return;
-    }
-    if (page.cursor < this.cursor) {
+    if (page.cursor < shown.cursor) {
       // numbers begin again after a restart
-      this.setState({ isRestarted: true });
-      this.props.filters.after ? filter({ after: '', event: '' }) : this.begin(true);
-      return;
+      this.setState({ isRestarted: true, isFollowing: true });
+      filter({ after: '', event: '' });
+      return this.readOn({ entries: [], cursor: 0 }, true);
     }
     if (room <= 0 && page.entries.length > 0) {
-      this.setState({ hasLater: true });
-      return;
+      return { ...shown, hasLater: true };
     }
-    const isNews = this.run.isFirst || page.entries.length > 0 || this.state.failure || this.state.hasLater;
     const hasMore = page.next !== undefined;
-    this.run.isFirst = false;
-    this.cursor = fromEnd ? page.cursor : (page.next ?? page.cursor);
-    if (isNews) {
-      const all = fromEnd && hasMore ? page.entries : joined(this.state.entries ?? [], page.entries);
-      const entries = all.slice(-MAX_ROWS);
-      const earlier =
-        fromEnd && hasMore ? page.next : entries.length < all.length ? entries[0].number : this.state.earlier;
-      this.setState({
-        entries,
-        earlier,
-        hasLater: !fromEnd && hasMore,
-        isForgotten: this.state.isForgotten || page.forgotten,
-        failure: undefined,
-      });
+    const cursor = fromEnd ? page.cursor : (page.next ?? page.cursor);
+    const isForgotten = shown.isForgotten || page.forgotten;
+    if (page.entries.length === 0 && !hasMore && !shown.hasLater) {
+      return Object.assign(shown, { cursor, isForgotten }); // the same object, so that nothing is rendered again
     }
+    const grown =
+      fromEnd && hasMore
+        ? { entries: page.entries, earlier: page.next }
+        : { entries: joined(shown.entries, page.entries) };
+    return latest({ ...shown, ...grown, cursor, isForgotten, hasLater: !fromEnd && hasMore }, MAX_ROWS);
   }
 
-  showEarlier = async () => {
-    this.run = { isBusy: false, isFirst: false }; // a response that is on its way would no longer fit
-    this.setState({ isFollowing: false });
-    const page = await this.read({ before: this.state.earlier });
-    if (page) {
-      const all = joined(page.entries, this.state.entries);
-      const entries = all.slice(0, MAX_ROWS);
-      const isCut = entries.length < all.length;
-      this.cursor = isCut ? entries.at(-1).number : this.cursor;
-      this.keepInView('first');
-      this.setState({ entries, earlier: page.next, hasLater: this.state.hasLater || isCut });
-    }
-  };
+  /** @param {Excerpt} shown */
+  async readEarlier(shown) {
+    const page = await this.read({ before: shown.earlier });
+    const all = joined(page.entries, shown.entries);
+    const entries = all.slice(0, MAX_ROWS);
+    const cut = entries.length < all.length && { cursor: entries.at(-1).number, hasLater: true };
+    return { ...shown, entries, earlier: page.next, ...cut };
+  }
 
-  showLater = () => {
-    const entries = this.state.entries.slice(PAGE - MAX_ROWS);
-    const isCut = entries.length < this.state.entries.length;
-    this.run = { isBusy: true, isFirst: true }; // which also reads during a pause
-    this.keepInView('last');
-    this.setState({ entries, earlier: isCut ? entries[0].number : this.state.earlier, isFollowing: false }, () =>
-      this.readOn(),
-    );
-  };
+  /**
+   * Moves to the entry that the address names, if it is not among those shown.
+   *
+   * @param {Excerpt} shown
+   */
+  async withLinkedEntry(shown) {
+    const { event } = this.props.filters;
+    const number = parseInt(event);
+    if (event === shown.sought || !(number > 0)) {
+      return shown;
+    }
+    const has = ({ entries }) => entries.some((entry) => keyOf(entry) === event);
+    const staysPut = has(shown) || (number > shown.cursor && !shown.hasLater);
+    const moved = staysPut ? shown : await this.readOn({ entries: [], cursor: number - 1, earlier: number }, false);
+    moved !== shown && has(moved) && this.setState({ isFollowing: false });
+    return { ...(has(moved) ? moved : shown), sought: event };
+  }
+
+  /** @param {'earlier' | 'later'} wanted */
+  show(wanted) {
+    this.wanted = wanted;
+    this.setState({ isFollowing: false });
+    this.tail.refresh();
+  }
 
   /** Keeps a row where it is during the next change. */
   keepInView(which) {
@@ -222,14 +218,13 @@ export class TailScreen extends Component {
   follow = () => {
     filter({ event: '' });
     this.setState({ isPaused: false, isFollowing: true });
-    this.notBefore = 0;
   };
 
   /** Scrolling up ends the following, and scrolling to the end begins it. */
   scrolled = ({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
     const isAtEnd = scrollHeight - scrollTop - clientHeight < 8;
     const isFollowing = isAtEnd
-      ? this.state.isFollowing || !this.state.hasLater
+      ? this.state.isFollowing || !this.tail.data?.hasLater
       : this.state.isFollowing && scrollTop >= this.scrollTop;
     this.scrollTop = scrollTop;
     if (isFollowing !== this.state.isFollowing) {
@@ -242,7 +237,8 @@ export class TailScreen extends Component {
       return div({ class: 'empty' }, h1('The tail is off'), howToRemember(), a({ href: address({}) }, 'All queues'));
     }
     const { filters } = this.props;
-    const { entries, earlier, hasLater, isPaused, isForgotten, isRestarted, failure } = this.state;
+    const { entries, earlier, hasLater, isForgotten, sought } = this.tail.data ?? {};
+    const { isPaused, isRestarted } = this.state;
     const open = (this.open =
       entries?.find((entry) => keyOf(entry) === filters.event) ??
       (this.open && keyOf(this.open) === filters.event ? this.open : undefined));
@@ -251,7 +247,11 @@ export class TailScreen extends Component {
     return div(
       { class: 'tail' },
       this.heading(),
-      failure && p({ class: 'notice alarm', role: 'alert' }, failure),
+      this.tail.notice(),
+      sought &&
+        sought === filters.event &&
+        !open &&
+        p({ class: 'notice', role: 'status' }, 'The linked entry is no longer in the server’s history.'),
       isRestarted &&
         p({ class: 'notice', role: 'status' }, 'The server restarted, so earlier entries are no longer available.'),
       div(
@@ -261,7 +261,7 @@ export class TailScreen extends Component {
           div(
             { class: 'log', ref: this.log, onScroll: this.scrolled },
             earlier !== undefined &&
-              button({ type: 'button', class: 'more', onClick: this.showEarlier }, 'Show earlier'),
+              button({ type: 'button', class: 'more', onClick: () => this.show('earlier') }, 'Show earlier'),
             earlier === undefined &&
               isForgotten &&
               p(
@@ -270,7 +270,7 @@ export class TailScreen extends Component {
               ),
             entries?.length > 0 && this.table(entries, open),
             entries?.length === 0 && earlier === undefined && !hasLater && this.nothing(),
-            hasLater && button({ type: 'button', class: 'more', onClick: this.showLater }, 'Show later'),
+            hasLater && button({ type: 'button', class: 'more', onClick: () => this.show('later') }, 'Show later'),
           ),
           entries?.length > 0 &&
             !this.isFollowing() &&
@@ -292,7 +292,9 @@ export class TailScreen extends Component {
 
   heading() {
     const { filters } = this.props;
-    const { entries = [], names = [], isPaused } = this.state;
+    const { isPaused } = this.state;
+    const entries = this.tail.data?.entries ?? [];
+    const names = this.names.data ?? [];
     const seen = entries.map(({ event, request }) => (event ?? request).queue ?? (event ?? request).topic);
     const choices = [...new Set([...names, ...seen, filters.queue])].filter(Boolean).sort();
     const changed = (name) => (event) => filter({ [name]: event.target.value, event: '' });
@@ -445,6 +447,16 @@ export class TailScreen extends Component {
 function parameters(filters) {
   const { account, after, queue, show, value } = filters;
   return { account, after, queue, show, search: value, field: columnsOf(filters).join() };
+}
+
+/**
+ * Keeps only the latest entries.
+ *
+ * @param {Excerpt} shown
+ */
+function latest(shown, limit) {
+  const entries = shown.entries.slice(-limit);
+  return { ...shown, entries, earlier: entries.length < shown.entries.length ? entries[0].number : shown.earlier };
 }
 
 /** Repeated empty receives are one entry, which moves to where the latest is. */

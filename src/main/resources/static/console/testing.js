@@ -1,89 +1,52 @@
 import { Component, h } from './preact.module.js';
-import { get, Live, request, server } from './api.js';
+import { get, request, server } from './api.js';
 import { ClockSection, seconds } from './clock.js';
+import { clockState } from './clock-notice.js';
 import { ask } from './dialog.js';
 import { copyButton, tags } from './elements.js';
 import { FaultsSection } from './faults.js';
+import { ONCE, Query } from './query.js';
 import { DEFAULT_ACCOUNTS, numberedAccount } from './route.js';
 
 const { a, button, code, dd, div, dl, dt, h1, h2, p, section, small } = tags;
 
 /**
- * @typedef {{
- *   tools?: {
- *     clock: import('./clock.js').ReadClock,
- *     faults: ToolSchemas['FaultView'][],
- *   },
- *   names?: { actions: string[], errors: string[] },
- *   failure?: string,
- *   problem?: string,
- * }} TestState
- */
-
-/**
  * The test tools for one account: its time and its faults.
  *
- * @extends {Component<{ filters: Filters }, TestState>}
+ * @extends {Component<{ filters: Filters }>}
  */
 export class TestScreen extends Component {
-  /** @type {TestState} */
-  state = {};
+  apis = new Query(this, () => get('/apis'), ONCE);
+  tools = new Query(this, () => (server.testTools ? this.load() : undefined), {
+    key: () => this.props.filters.account,
+  });
 
   componentDidMount() {
     document.title = 'Test · Polyqueue';
-    if (server.testTools) {
-      this.live = new Live(() => this.load());
-      this.loadNames();
-    }
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  componentDidUpdate({ filters }) {
-    if (filters.account !== this.props.filters.account) {
-      this.setState({ tools: undefined });
-      this.live?.now();
-    }
-  }
-
-  /** Loads the action and error names that the fields suggest. */
-  async loadNames() {
-    const { apis } = await get('/apis');
-    const all = (key) => [...new Set(apis.flatMap((api) => api[key]))].sort();
-    this.setState({ names: { actions: all('actions'), errors: all('errors') } });
   }
 
   async load() {
-    const { account } = this.props.filters;
-    try {
-      const [clock, { faults }] = await Promise.all([get('/clock', { account }), get('/faults', { account })]);
-      if (account === this.props.filters.account) {
-        this.setState({
-          tools: { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults },
-          failure: undefined,
-        });
-      }
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
+    const account = this.named().name;
+    const [clock, { faults }, { clocks }] = await Promise.all([
+      get('/clock', { account }),
+      get('/faults', { account }),
+      get('/clocks', { account }),
+    ]);
+    return { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults, changed: clocks };
   }
 
-  change = async (method, path, body) => {
-    this.setState({ problem: undefined });
-    const answer = await request(method, path, { account: this.props.filters.account }, body);
-    await this.load();
-    return answer;
-  };
-
-  /** Sends a change and reports a failure, for buttons outside a form. */
-  act = (method, path) => this.change(method, path).catch(this.report);
-
-  report = (problem) => this.setState({ problem: problem.message });
+  /** Returns the default accounts' changed clocks, unless one clock can stand for them all. */
+  differing() {
+    const { changed } = this.tools.data;
+    const accounts = new Set(this.apis.data.apis.map(({ account }) => account));
+    const agree = changed.length === accounts.size && new Set(changed.map(clockState)).size === 1;
+    return this.named().name === DEFAULT_ACCOUNTS && changed.length > 0 && !agree ? changed : undefined;
+  }
 
   render() {
-    const { tools, names, failure, problem } = this.state;
+    const { account } = this.props.filters;
+    const tools = this.tools.data;
+    const apis = this.apis.data?.apis;
     if (!server.testTools) {
       return off();
     }
@@ -98,20 +61,13 @@ export class TestScreen extends Component {
             button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete everything'),
           ),
       ),
-      failure && !tools && p({ class: 'empty', role: 'alert' }, failure),
-      problem && p({ class: 'notice alarm', role: 'alert' }, problem),
+      this.tools.notice(),
       tools &&
-        names &&
+        apis &&
         div(
           { class: 'settings' },
-          h(ClockSection, {
-            clock: tools.clock,
-            change: this.change,
-            act: this.act,
-            report: this.report,
-            preview: (by) => get('/clock/preview', { account: this.props.filters.account, by }),
-          }),
-          h(FaultsSection, { faults: tools.faults, names, change: this.change, act: this.act }),
+          h(ClockSection, { clock: { ...tools.clock, differing: this.differing() }, account }),
+          h(FaultsSection, { faults: tools.faults, apis, account }),
           credentials(),
         ),
     ];
@@ -124,7 +80,7 @@ export class TestScreen extends Component {
       text: 'This deletes all messages and faults, and resets the clock. Queues and topics are kept.',
       name,
       action: 'Reset',
-      run: () => this.change('POST', '/reset'),
+      run: () => request('POST', '/reset', { account: name }),
     });
   };
 
@@ -137,7 +93,7 @@ export class TestScreen extends Component {
         ' Queues that the server created at startup are re-created.',
       name,
       action: 'Delete',
-      run: () => request('DELETE', `/accounts/${name}`).then(() => this.load()),
+      run: () => request('DELETE', `/accounts/${name}`),
     });
   };
 

@@ -1,12 +1,14 @@
 import { Component, h } from './preact.module.js';
-import { get, Live, request, server } from './api.js';
+import { get, request, server } from './api.js';
 import { AttributesForm } from './attributes-form.js';
+import { SERVER } from './command.js';
 import { ask } from './dialog.js';
 import { copyButton, mark, SearchField, tags, unseenHead, when } from './elements.js';
 import { eventName, howToRemember, moment } from './entries.js';
 import { Form } from './form.js';
 import { Clock, count, duration, messages } from './format.js';
 import { PublishForm } from './publish.js';
+import { ONCE, Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address, filter, numberedAccount } from './route.js';
 import { format } from './schema.js';
@@ -77,42 +79,21 @@ const unmatched = (topic) => `${messages(topic.unmatched)} matched no subscripti
 const undeliverable = ({ failing }) =>
   `Cannot deliver to ${failing.slice(0, 3).join(', ')}${failing.length > 3 ? ' and others' : ''}`;
 
-/** @typedef {{ topics?: ResponseTo<'GET', '/topics'>['topics'], failure?: string }} TopicsState */
-
 /**
  * All topics.
  *
- * @extends {Component<{ filters: Filters }, TopicsState>}
+ * @extends {Component<{ filters: Filters }>}
  */
 export class TopicsScreen extends Component {
-  /** @type {TopicsState} */
-  state = {};
+  topics = new Query(this, () => this.load(), { key: () => this.props.filters, keeps: true });
 
   componentDidMount() {
     document.title = 'Topics · Polyqueue';
-    this.live = new Live(() => this.load());
   }
 
-  componentWillUnmount() {
-    this.live?.stop();
-  }
-
-  componentDidUpdate({ filters }) {
-    if (filters !== this.props.filters) {
-      this.load();
-    }
-  }
-
-  async load() {
-    const { filters } = this.props;
-    try {
-      const { topics } = await get('/topics', { search: filters.search, account: filters.account });
-      if (filters === this.props.filters) {
-        this.setState({ topics, failure: undefined });
-      }
-    } catch (failure) {
-      this.setState({ failure: failure.message });
-    }
+  load() {
+    const { search, account } = this.props.filters;
+    return get('/topics', { search, account });
   }
 
   create = async ({ api, name }) => {
@@ -130,12 +111,17 @@ export class TopicsScreen extends Component {
     const {
       filters: { search },
     } = this.props;
-    const { topics, failure } = this.state;
+    const topics = this.topics.data?.topics;
     const form =
       !server.readOnly &&
       h(
         Form,
-        { kind: 'inline', action: 'Create', submit: this.create },
+        {
+          kind: 'inline',
+          action: 'Create',
+          labels: { name: 'Topic name', TopicName: 'Topic name' },
+          submit: this.create,
+        },
         select(
           { name: 'api', 'aria-label': 'Topic API' },
           Object.keys(APIS).map((api) => option({ value: api }, api)),
@@ -171,7 +157,7 @@ export class TopicsScreen extends Component {
           form,
         ),
       ),
-      failure && !topics && p({ class: 'empty', role: 'alert' }, failure),
+      this.topics.notice(),
       topics?.length === 0 &&
         div(
           { class: 'empty' },
@@ -217,18 +203,7 @@ export class TopicsScreen extends Component {
   }
 }
 
-/**
- * @typedef {{
- *   topic?: ResponseTo<'GET', '/topics/name'>,
- *   missing?: string,
- *   edited?: Partial<Schemas['SubscriptionView']>,
- *   properties?: object,
- *   queues?: Schemas['QueueView'][],
- *   opened?: string,
- *   isPublishing?: boolean,
- *   history?: Schemas['SubscriptionEvents'],
- * }} TopicState
- */
+/** @typedef {{ edited?: Partial<Schemas['SubscriptionView']>, opened?: string, isPublishing?: boolean }} TopicState */
 
 /**
  * A topic with its subscriptions.
@@ -240,15 +215,12 @@ export class TopicScreen extends Component {
   state = {};
   clock = new Clock();
   api = APIS[this.props.topic.api] ?? APIS.SNS;
+  topic = new Query(this, () => this.load());
+  history = new Query(this, () => this.loadHistory(), { key: () => this.state.opened });
+  choices = new Query(this, () => this.loadChoices(), { ...ONCE, key: () => Boolean(this.state.edited), keeps: true });
 
   componentDidMount() {
     document.title = `${this.props.topic.name} · Polyqueue`;
-    this.live = new Live(() => this.load());
-    this.loadChoices();
-  }
-
-  componentWillUnmount() {
-    this.live?.stop();
   }
 
   async loadChoices() {
@@ -257,7 +229,7 @@ export class TopicScreen extends Component {
       format(this.api.format),
       get('/queues', { api: this.api.queues, account, limit: 1000 }),
     ]);
-    this.setState({ properties, queues: queues.filter((queue) => queue.region === region) });
+    return { properties, queues: queues.filter((queue) => queue.region === region) };
   }
 
   /**
@@ -277,50 +249,42 @@ export class TopicScreen extends Component {
   }
 
   async load() {
-    try {
-      const topic = await this.request('GET', '');
-      this.clock.set(topic.now);
-      this.setState({ topic });
-      await this.loadHistory();
-    } catch (failure) {
-      if (failure.status === 404) {
-        this.live?.stop();
-        this.setState({ missing: failure.message });
-      }
-    }
+    const topic = await this.request('GET', '');
+    this.clock.set(topic.now);
+    return topic;
   }
 
-  /** Shows the outcome of the latest messages for a subscription. */
-  open(name) {
-    this.setState({ opened: name, history: undefined }, () => this.loadHistory());
-  }
-
-  async loadHistory() {
-    const { opened, topic } = this.state;
-    if (topic?.subscriptions.some(({ name }) => name === opened)) {
-      const history = await this.request('GET', `/subscriptions/${encodeURIComponent(opened)}/events`).catch(
-        () => undefined,
-      );
-      opened === this.state.opened && this.setState({ history });
-    }
+  /** Reads the outcome of the latest messages for the opened subscription. */
+  loadHistory() {
+    const { opened } = this.state;
+    return opened ? this.request('GET', `/subscriptions/${encodeURIComponent(opened)}/events`) : undefined;
   }
 
   close = () => this.setState({ edited: undefined });
 
-  save = async (attributes) => {
-    const { edited } = this.state;
-    await (edited.name
-      ? this.request('PATCH', `/subscriptions/${encodeURIComponent(edited.name)}`, attributes)
-      : this.request('POST', '/subscriptions', attributes));
-    await this.load();
-    this.close();
+  save = (attributes) => {
+    const { name } = this.state.edited;
+    return name
+      ? this.request('PATCH', `/subscriptions/${encodeURIComponent(name)}`, attributes)
+      : this.request('POST', '/subscriptions', { ...attributes, Endpoint: this.endpoint(attributes) });
   };
 
-  publish = async (message) => {
-    const published = await this.request('POST', '/messages', message);
-    await this.load();
-    return published;
-  };
+  /** Also accepts a queue's URL, as its page offers it for copying. */
+  endpoint({ Protocol, Endpoint }) {
+    const topic = this.topic.data;
+    const typed = Endpoint?.trim();
+    const [, account, name] =
+      (topic.api === 'MNS'
+        ? typed?.startsWith(`${SERVER}/queues/`) && [typed, topic.account, typed.split('/').at(-1)]
+        : Protocol === 'sqs' && typed?.match(/^https?:\/\/.+\/(\d{12})\/([\w.-]+)$/)) || [];
+    if (Protocol === 'sqs' && !name && !/^arn:[^:]+:sqs:[^:]*:[^:]*:[^:]+$/.test(typed)) {
+      const example = this.api.endpoint({ ...topic, name: 'orders' }, topic);
+      throw new Error(`“Endpoint” must be a queue’s URL or ARN, such as ${example}`);
+    }
+    return name ? this.api.endpoint({ account, region: topic.region, name }, topic) : typed;
+  }
+
+  publish = (message) => this.request('POST', '/messages', message);
 
   remove = () => {
     const { name } = this.props.topic;
@@ -330,7 +294,6 @@ export class TopicScreen extends Component {
       name,
       action: 'Delete',
       run: async () => {
-        this.live?.stop();
         await this.request('DELETE', '');
         location.assign(address({ screen: 'topics' }));
       },
@@ -342,8 +305,7 @@ export class TopicScreen extends Component {
       title: `Confirm subscription ${label}?`,
       text: 'It will start receiving messages, as if its endpoint had followed the confirmation link.',
       action: 'Confirm',
-      run: () =>
-        this.request('POST', `/subscriptions/${encodeURIComponent(name)}/confirmation`).then(() => this.load()),
+      run: () => this.request('POST', `/subscriptions/${encodeURIComponent(name)}/confirmation`),
     });
 
   unsubscribe = ({ name, label, waiting }) =>
@@ -354,21 +316,21 @@ export class TopicScreen extends Component {
           ? `This also deletes ${messages(waiting)} that it has not received yet.`
           : 'It will stop receiving messages.',
       action: 'Remove',
-      run: () => this.request('DELETE', `/subscriptions/${encodeURIComponent(name)}`).then(() => this.load()),
+      run: () => this.request('DELETE', `/subscriptions/${encodeURIComponent(name)}`),
     });
 
   render() {
-    const { topic, missing, edited, properties } = this.state;
-    if (missing) {
-      return div(
-        { class: 'empty' },
-        h1('Topic not found'),
-        p(missing),
-        a({ href: address({ screen: 'topics' }) }, 'All topics'),
-      );
-    }
+    const { data: topic, refusal } = this.topic;
+    const { edited } = this.state;
     if (!topic) {
-      return null;
+      return refusal?.status === 404
+        ? div(
+            { class: 'empty' },
+            h1('Topic not found'),
+            p(refusal.message),
+            a({ href: address({ screen: 'topics' }) }, 'All topics'),
+          )
+        : this.topic.notice();
     }
     const { api, name, account, region, subscriptions } = topic;
     return [
@@ -407,14 +369,15 @@ export class TopicScreen extends Component {
               !edited &&
               button({ type: 'button', onClick: () => this.setState({ edited: {} }) }, 'New subscription'),
           ),
-          edited && properties ? this.form(edited, properties) : this.list(subscriptions),
+          edited && this.choices.data ? this.form(edited) : this.list(subscriptions),
         ),
       ),
     ];
   }
 
   /** @param {Partial<Schemas['SubscriptionView']>} subscription */
-  form({ name, attributes, deadLetterQueue }, properties) {
+  form({ name, attributes, deadLetterQueue }) {
+    const { properties, queues } = this.choices.data;
     const { account, region } = this.props.topic;
     const values = deadLetterQueue
       ? { ...attributes, [this.api.deadLetters]: { name: deadLetterQueue.name } }
@@ -423,11 +386,12 @@ export class TopicScreen extends Component {
       format: properties,
       names: name ? this.api.changeable : this.api.attributes,
       values,
-      suggestions: { Endpoint: this.state.queues.map((queue) => this.api.endpoint(queue, this.state.topic)) },
+      suggestions: { Endpoint: queues.map((queue) => this.api.endpoint(queue, this.topic.data)) },
       suggested: name ? undefined : this.api.suggested,
       siblings: { api: this.api.queues, account, region },
       action: name ? 'Save' : 'Create',
       submit: this.save,
+      done: this.close,
       cancel: this.close,
     });
   }
@@ -465,7 +429,7 @@ export class TopicScreen extends Component {
   row(subscription) {
     const { name, label, endpoint, queue, format, filter, pending, note, deadLetterQueue, waiting, failure } =
       subscription;
-    const { account, region } = this.state.topic;
+    const { account, region } = this.topic.data;
     const link = (target) =>
       a({ href: address({ queue: { ...target, api: this.api.queues, key: target.name } }) }, target.name);
     const elsewhere =
@@ -506,7 +470,7 @@ export class TopicScreen extends Component {
               type: 'button',
               class: 'quiet',
               'aria-expanded': isOpen,
-              onClick: () => this.open(isOpen ? undefined : name),
+              onClick: () => this.setState({ opened: isOpen ? undefined : name }),
             },
             'Messages',
           ),
@@ -516,7 +480,7 @@ export class TopicScreen extends Component {
           ],
         ),
       ),
-      isOpen && this.state.history && tr({ key: `${name} events` }, td({ colspan: 7 }, outcomes(this.state.history))),
+      isOpen && this.history.data && tr({ key: `${name} events` }, td({ colspan: 7 }, outcomes(this.history.data))),
     ];
   }
 

@@ -70,14 +70,14 @@ class SendBrowserIT {
     }
 
     @Test
-    void aRefusalIsExplainedInTheApisWordsAndCanBeCorrected() {
+    void aRefusalIsExplainedInTheFormsWordsAndCanBeCorrected() {
         String queue = client.createQueue("corrected");
         pages.browser.leave();
         pages.open(path("corrected") + "/new");
         pages.fill("Body", "late");
         pages.fill("Delay in seconds", "1000");
         pages.press("Send");
-        pages.seeText("Value 1000 for parameter DelaySeconds is invalid");
+        pages.seeText("Value 1000 for parameter “Delay in seconds” is invalid");
         assertThat(pages.browser.complaints()).hasSize(1); // the refusal
 
         pages.fill("Delay in seconds", "0");

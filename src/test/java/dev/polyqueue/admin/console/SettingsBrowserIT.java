@@ -55,7 +55,7 @@ class SettingsBrowserIT {
         pages.press("Edit");
         pages.fill("Visibility timeout", "1 minute");
         pages.press("Save");
-        pages.seeText("VisibilityTimeout must be a whole number of seconds from 0 to 43200");
+        pages.seeText("“Visibility timeout” must be a whole number of seconds from 0 to 43200");
         pages.fill("Visibility timeout", "60");
         pages.fill("Dead-letter queue", "failed");
         pages.fill("Maximum receives", "7");

@@ -53,7 +53,7 @@ class TestScreenBrowserIT {
         pages.seeText("Frozen");
         pages.fill("Advance by", "5 days");
         pages.press("Advance");
-        pages.seeText("\"by\" must be a duration such as 5s");
+        pages.seeText("“Advance by” must be a duration such as 5s");
         pages.fill("Advance by", "5d");
         pages.press("Advance");
         pages.seeText("Expire 2 messages?");

@@ -198,7 +198,7 @@ class TopicsBrowserIT {
         pages.press("Publish message");
         pages.fill("Body", "First");
         pages.press("Publish");
-        pages.seeText("MessageGroupId parameter is required");
+        pages.seeText("“Message group” parameter is required");
         pages.fill("Message group", "customer-7");
         pages.fill("Deduplication ID", "payment-1");
         pages.press("Publish");
