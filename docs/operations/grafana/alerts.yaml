@@ -75,33 +75,48 @@ groups:
           summary: '{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection'
 
       - alert: PolyqueueMessagesOld
-        # Adjust the threshold to your workload. Dead-letter queues are excluded by name
+        # Adjust both thresholds to your workload. Dead-letter queues are excluded by name
         expr: |
-          max by (api, account, region, queue) (
-            polyqueue_queue_oldest_message_age_seconds{queue!~"(?i).*(dlq|dead).*"}) > 3600
+          max by (api, account, region, queue, queue_name, consumer_group, consumer_group_name) (
+            polyqueue_consumer_group_oldest_message_age_seconds{queue_name!~"(?i).*(dlq|dead).*"}) > 3600
+          or on (api, account, region, queue)
+          max by (api, account, region, queue) (polyqueue_queue_oldest_message_age_seconds)
+            * on (api, account, region, queue) group_left (queue_name)
+              topk by (api, account, region, queue) (1, polyqueue_queue_info{queue_name!~"(?i).*(dlq|dead).*"}) > 3600
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A message has been in queue {{ $labels.queue }} for {{ $value | humanizeDuration }}
+          summary: >-
+            A message has been in queue {{ $labels.queue_name }}
+            {{- with $labels.consumer_group_name }} (consumer group {{ . }}){{ end }} for {{ $value | humanizeDuration }}
 
       - alert: PolyqueueDeadLetters
-        expr: sum by (api, account, region, queue) (increase(polyqueue_dead_lettered_messages_total[10m])) > 0
+        expr: |
+          sum by (api, account, region, queue) (increase(polyqueue_dead_lettered_messages_total[10m]))
+            * on (api, account, region, queue) group_left (queue_name)
+              topk by (api, account, region, queue) (1, last_over_time(polyqueue_queue_info[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $value | humanize }} messages from queue {{ $labels.queue }} were dead-lettered'
+          summary: '{{ $value | humanize }} messages from queue {{ $labels.queue_name }} were dead-lettered'
 
       - alert: PolyqueueLateDeletes
-        expr: sum by (api, account, region, queue) (rate(polyqueue_deleted_late_messages_total[10m])) > 0
+        expr: |
+          sum by (api, account, region, queue) (rate(polyqueue_deleted_late_messages_total[10m]))
+            * on (api, account, region, queue) group_left (queue_name)
+              topk by (api, account, region, queue) (1, last_over_time(polyqueue_queue_info[10m])) > 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: Consumers of queue {{ $labels.queue }} keep outlasting the visibility timeout
+          summary: Consumers of queue {{ $labels.queue_name }} keep outlasting the visibility timeout
 
       - alert: PolyqueueMessagesExpired
-        expr: sum by (api, account, region, queue) (increase(polyqueue_expired_messages_total[10m])) > 0
+        expr: |
+          sum by (api, account, region, queue) (increase(polyqueue_expired_messages_total[10m]))
+            * on (api, account, region, queue) group_left (queue_name)
+              topk by (api, account, region, queue) (1, last_over_time(polyqueue_queue_info[10m])) > 0
         labels: {severity: critical}
         annotations:
-          summary: '{{ $value | humanize }} messages in queue {{ $labels.queue }} expired before they were processed'
+          summary: '{{ $value | humanize }} messages in queue {{ $labels.queue_name }} expired before they were processed'
 
       - alert: PolyqueuePushesDropped
         expr: sum by (api, account, region, topic) (increase(polyqueue_topic_pushes_total{outcome="dropped"}[10m])) > 0

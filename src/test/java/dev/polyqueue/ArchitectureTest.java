@@ -398,6 +398,7 @@ class ArchitectureTest {
                                 "dev.polyqueue.security.keys..",
                                 "dev.polyqueue.provisioning..",
                                 "dev.polyqueue.platform.openapi",
+                                "dev.polyqueue.platform.metrics",
                                 "dev.polyqueue.platform.push",
                                 "dev.polyqueue.platform.yaml..",
                                 "dev.polyqueue.api",

@@ -1,8 +1,10 @@
 package dev.polyqueue.api;
 
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.metrics.DisplayNameResolver;
 import dev.polyqueue.security.keys.QueueNameResolver;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Looks up each API's adapter and action catalog, and through them its names for queues, messages and actions. */
 @Component
-public final class ApiRegistry implements QueueNameResolver {
+public final class ApiRegistry implements QueueNameResolver, DisplayNameResolver {
 
     private final Map<Provider, QueueAdminAdapter> byProvider;
     private final Map<Api, ActionCatalog> catalogs;
@@ -31,6 +33,14 @@ public final class ApiRegistry implements QueueNameResolver {
     @Override
     public String queueName(Queue queue) {
         return of(queue).queueName(queue);
+    }
+
+    @Override
+    public Map<String, String> consumerGroupNames(Queue queue) {
+        return of(queue) instanceof QueueAdminAdapter.ConsumerGroupActions api
+                ? queue.consumerGroups().stream()
+                        .collect(Collectors.toMap(ConsumerGroup::name, group -> api.shortGroupName(queue, group)))
+                : Map.of();
     }
 
     public String messageId(Queue queue, long id) {

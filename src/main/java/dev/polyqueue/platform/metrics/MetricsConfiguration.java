@@ -3,6 +3,7 @@ package dev.polyqueue.platform.metrics;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.database.DatabaseStatistics;
@@ -50,9 +51,17 @@ class MetricsConfiguration {
 
     @Bean
     QueueCollector queueCollector(
-            MessageEventCounter eventCounter, DepthCache depths, Settings settings, PrometheusRegistry registry) {
-        QueueCollector collector =
-                new QueueCollector(depths, settings.refresh(), new ReportedQueues(eventCounter, settings.queues()));
+            MessageEventCounter eventCounter,
+            DepthCache depths,
+            Settings settings,
+            ObjectProvider<QueueService> queues,
+            ObjectProvider<DisplayNameResolver> names,
+            PrometheusRegistry registry) {
+        QueueCollector collector = new QueueCollector(
+                depths,
+                settings.refresh(),
+                new ReportedQueues(eventCounter, settings.queues()),
+                new QueueNameCache(queues::getObject, names::getObject));
         registry.register(collector);
         return collector;
     }
@@ -70,23 +79,6 @@ class MetricsConfiguration {
                 new PushMetrics(settings.queues(), key -> topics.getObject().findCached(key), status::isAvailable);
         registry.register(pushes);
         return pushes;
-    }
-
-    /** Limits the number of queues that appear as tag values of the OCI meters. */
-    @Bean
-    TagCardinalityFilter ociQueues(Settings settings) {
-        return new TagCardinalityFilter("oci_queue.", settings.queues(), "resourceId");
-    }
-
-    @Bean
-    TagCardinalityFilter measuredFunctions(Settings settings) {
-        return new TagCardinalityFilter("polyqueue.function.", settings.queues(), "function", "account", "region");
-    }
-
-    @Bean
-    TagCardinalityFilter measuredMappings(Settings settings) {
-        return new TagCardinalityFilter(
-                "polyqueue.mapping.", settings.queues(), "function", "account", "region", "queue");
     }
 
     @Bean

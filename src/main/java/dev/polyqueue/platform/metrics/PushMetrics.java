@@ -120,7 +120,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
         return List.of(PUBLISHED, SKIPPED, PUSHES);
     }
 
-    private void forgetDeleted() {
+    void forgetDeleted() {
         try {
             ownSeries.forEach((id, series) -> {
                 if (topics.apply(series.key).filter(topic -> topic.id() == id).isEmpty()) {

@@ -21,14 +21,34 @@ final class QueueCollector implements MultiCollector {
     /** The queue label for the sum of all queues without their own series. The other labels are empty. */
     static final String OTHERS = "others";
 
+    private static final String QUEUE_NAME = "queue_name";
+
     private final ScrapeQuery<DepthCache.Snapshot> depths;
     private final ReportedQueues reported;
+    private final QueueNameCache names;
     private long lastNumber;
 
     /** @param refresh the minimum time between two counts */
-    QueueCollector(DepthCache depths, Duration refresh, ReportedQueues reported) {
-        this.depths = new ScrapeQuery<>(() -> depths.snapshot(refresh), Duration.ZERO);
+    QueueCollector(DepthCache depths, Duration refresh, ReportedQueues reported, QueueNameCache names) {
         this.reported = reported;
+        this.names = names;
+        this.depths = new ScrapeQuery<>(() -> count(depths, refresh), Duration.ZERO);
+    }
+
+    /** Looks up the names too, so that one timeout covers everything that reads the database. */
+    private Optional<DepthCache.Snapshot> count(DepthCache cache, Duration refresh) {
+        Optional<DepthCache.Snapshot> snapshot = cache.snapshot(refresh);
+        snapshot.map(this::assignSeries).ifPresent(names::refresh);
+        return snapshot;
+    }
+
+    /** Returns the queues with their own series. */
+    private synchronized List<QueueKey> assignSeries(DepthCache.Snapshot counted) {
+        if (counted.number() > lastNumber) {
+            lastNumber = counted.number();
+            reported.update(counted.depths());
+        }
+        return List.copyOf(reported.withOwnSeries().values());
     }
 
     @Override
@@ -39,14 +59,14 @@ final class QueueCollector implements MultiCollector {
     private synchronized MetricSnapshots report(Optional<DepthCache.Snapshot> snapshot) {
         QueueSeries series = new QueueSeries();
         snapshot.ifPresent(counted -> {
-            if (counted.number() > lastNumber) {
-                lastNumber = counted.number();
-                reported.update(counted.depths());
-            }
             addDepths(series, counted);
             addMoves(series, counted);
         });
-        reported.withOwnSeries().forEach((id, key) -> series.events(labels(key), reported.counts(id)));
+        reported.withOwnSeries().forEach((id, key) -> {
+            series.events(labels(key), reported.counts(id));
+            series.info(namedLabels(key));
+        });
+        series.info(labels("", "", "", OTHERS).add(QUEUE_NAME, OTHERS));
         series.events(labels("", "", "", OTHERS), reported.others());
         return series.snapshots();
     }
@@ -62,8 +82,9 @@ final class QueueCollector implements MultiCollector {
         for (Depth depth : counted.depths()) {
             if (reported.hasOwnSeries(depth.queueId())) {
                 series.depth(labels(depth.key()), depth, counted.at());
+                addConsumerGroups(series, depth, counted.at());
             } else {
-                others = sum(others, depth);
+                others = others.plus(depth);
             }
         }
         series.depth(labels("", "", "", OTHERS), others, counted.at());
@@ -73,6 +94,17 @@ final class QueueCollector implements MultiCollector {
                     .count();
             series.queues(Labels.of("api", provider.queueApi().label()), queues);
         }
+    }
+
+    private void addConsumerGroups(QueueSeries series, Depth queue, long now) {
+        names.of(queue.key()).consumerGroups().forEach((group, name) -> {
+            Depth depth = queue.byConsumerGroup().get(group);
+            if (depth != null) { // or it is newer than the count
+                Labels labels =
+                        namedLabels(queue.key()).add("consumer_group", group).add("consumer_group_name", name);
+                series.consumerGroup(labels, depth, now);
+            }
+        });
     }
 
     private void addMoves(QueueSeries series, DepthCache.Snapshot counted) {
@@ -90,19 +122,8 @@ final class QueueCollector implements MultiCollector {
         series.move(labels("", "", "", OTHERS), moved, toMove);
     }
 
-    private static Depth sum(Depth a, Depth b) {
-        return new Depth(
-                a.queueId(),
-                a.key(),
-                a.visible() + b.visible(),
-                a.inFlight() + b.inFlight(),
-                a.delayed() + b.delayed(),
-                a.deadLetters() + b.deadLetters(),
-                a.blockedMessageGroups() + b.blockedMessageGroups(),
-                a.noisyMessageGroups() + b.noisyMessageGroups(),
-                a.oldestSentAt() < 0 || b.oldestSentAt() < 0
-                        ? Math.max(a.oldestSentAt(), b.oldestSentAt())
-                        : Math.min(a.oldestSentAt(), b.oldestSentAt()));
+    private Labels namedLabels(QueueKey key) {
+        return labels(key).add(QUEUE_NAME, names.of(key).queue());
     }
 
     private static Labels labels(QueueKey key) {

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
@@ -15,13 +16,16 @@ final class QueueSeries {
     private static final String MESSAGES = "polyqueue_queue_messages";
     private static final String AGE = "polyqueue_queue_oldest_message_age_seconds";
     private static final String NOISY = "polyqueue_queue_noisy_message_groups";
+    private static final String INFO = "polyqueue_queue";
+    private static final String GROUP_MESSAGES = "polyqueue_consumer_group_messages";
+    private static final String GROUP_AGE = "polyqueue_consumer_group_oldest_message_age_seconds";
     private static final String QUEUES = "polyqueue_queues";
     private static final String MOVED = "polyqueue_move_task_moved_messages";
     private static final String TO_MOVE = "polyqueue_move_task_messages";
 
-    /** The names of all metrics, without the suffix that Prometheus adds to counters. */
+    /** The names of all metrics, without the suffix that Prometheus adds to counters and to info metrics. */
     static final List<String> NAMES = Stream.concat(
-                    Stream.of(MESSAGES, AGE, NOISY, QUEUES, MOVED, TO_MOVE),
+                    Stream.of(MESSAGES, AGE, NOISY, INFO, GROUP_MESSAGES, GROUP_AGE, QUEUES, MOVED, TO_MOVE),
                     Stream.of(Event.values()).map(QueueSeries::name))
             .toList();
 
@@ -32,6 +36,11 @@ final class QueueSeries {
             gauge(AGE, "time since the oldest message in the queue was sent, 0 if the queue is empty");
     private final GaugeSnapshot.Builder noisy =
             gauge(NOISY, "noisy message groups in a fair queue, whose messages are delivered last");
+    private final InfoSnapshot.Builder info = InfoSnapshot.builder().name(INFO).help("the queue's display name");
+    private final GaugeSnapshot.Builder groupMessages =
+            gauge(GROUP_MESSAGES, "messages in the consumer group, by state");
+    private final GaugeSnapshot.Builder groupAges =
+            gauge(GROUP_AGE, "time since the consumer group's oldest message was sent, without dead letters");
     private final GaugeSnapshot.Builder queues = gauge(QUEUES, "number of queues");
     private final GaugeSnapshot.Builder moved =
             gauge(MOVED, "messages that the running move tasks have moved out of the queue so far");
@@ -54,13 +63,29 @@ final class QueueSeries {
 
     /** @param now epoch milliseconds */
     void depth(Labels queue, Depth depth, long now) {
-        add(messages, queue.add("state", "visible"), depth.visible());
-        add(messages, queue.add("state", "in_flight"), depth.inFlight());
-        add(messages, queue.add("state", "delayed"), depth.delayed());
-        add(messages, queue.add("state", "dead_letter"), depth.deadLetters());
-        double age = depth.oldestSentAt() < 0 ? 0 : Math.max(0, now - depth.oldestSentAt()) / MILLIS;
-        add(ages, queue, age);
+        addStates(messages, queue, depth);
+        add(ages, queue, age(depth, now));
         add(noisy, queue, depth.noisyMessageGroups());
+    }
+
+    void consumerGroup(Labels group, Depth depth, long now) {
+        addStates(groupMessages, group, depth);
+        add(groupAges, group, age(depth, now));
+    }
+
+    private static void addStates(GaugeSnapshot.Builder gauge, Labels labels, Depth depth) {
+        add(gauge, labels.add("state", "visible"), depth.visible());
+        add(gauge, labels.add("state", "in_flight"), depth.inFlight());
+        add(gauge, labels.add("state", "delayed"), depth.delayed());
+        add(gauge, labels.add("state", "dead_letter"), depth.deadLetters());
+    }
+
+    private static double age(Depth depth, long now) {
+        return depth.oldestSentAt() < 0 ? 0 : Math.max(0, now - depth.oldestSentAt()) / MILLIS;
+    }
+
+    void info(Labels queue) {
+        info.dataPoint(new InfoSnapshot.InfoDataPointSnapshot(queue));
     }
 
     void queues(Labels api, long count) {
@@ -85,7 +110,9 @@ final class QueueSeries {
 
     MetricSnapshots snapshots() {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
-        Stream.of(messages, ages, noisy, queues, moved, toMove).forEach(gauge -> all.metricSnapshot(gauge.build()));
+        Stream.of(messages, ages, noisy, groupMessages, groupAges, queues, moved, toMove)
+                .forEach(gauge -> all.metricSnapshot(gauge.build()));
+        all.metricSnapshot(info.build());
         events.forEach(counter -> all.metricSnapshot(counter.build()));
         return all.build();
     }

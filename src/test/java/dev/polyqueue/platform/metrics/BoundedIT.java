@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The number of queues with their own series in Prometheus is limited. */
@@ -33,54 +30,11 @@ class BoundedIT {
             assertThat(scrape.sum("polyqueue_sent_messages_total", "queue=\"others\""))
                     .isEqualTo(2);
             assertThat(scrape.sum("polyqueue_queues", "api=\"sqs\"")).isEqualTo(4);
+
+            requests.oci("POST", "queues", "{'displayName':'late','compartmentId':'c'}");
+            scrape = Scrape.of(server.url());
+            assertThat(scrape.count("polyqueue_queue_info", "queue_name=")).isEqualTo(3);
+            assertThat(scrape.names()).doesNotContain("polyqueue_consumer_group_messages");
         }
-    }
-
-    @Test
-    void tagValuesBeyondTheLimitShareOneSeries() {
-        SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        registry.config().meterFilter(new TagCardinalityFilter("oci_queue.", 1, "resourceId"));
-
-        for (String queue : new String[] {"a", "b", "c", "a"}) {
-            registry.counter("oci_queue.messages_count", "resourceId", queue).increment();
-            registry.counter("another", "resourceId", queue).increment();
-        }
-
-        assertThat(registry.get("oci_queue.messages_count")
-                        .tag("resourceId", "a")
-                        .counter()
-                        .count())
-                .isEqualTo(2);
-        assertThat(registry.get("oci_queue.messages_count")
-                        .tag("resourceId", "others")
-                        .counter()
-                        .count())
-                .isEqualTo(2);
-        assertThat(registry.find("another").counters()).hasSize(3);
-    }
-
-    @Test
-    void functionsAndMappingsAreLimitedByAllTheirLabelsTogether() {
-        MetricsConfiguration configuration = new MetricsConfiguration();
-        MetricsConfiguration.Settings settings = new MetricsConfiguration.Settings(2, Duration.ZERO);
-        SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        registry.config()
-                .meterFilter(configuration.measuredFunctions(settings))
-                .meterFilter(configuration.measuredMappings(settings));
-
-        for (int i = 0; i < 16; i++) {
-            Tags function = Tags.of("function", "f" + (i & 1), "account", "a" + (i & 2), "region", "r" + (i & 4));
-            registry.counter("polyqueue.function.invocations", function).increment();
-            registry.counter("polyqueue.mapping.messages", function.and("queue", "q" + (i & 8)))
-                    .increment();
-        }
-
-        assertThat(registry.find("polyqueue.function.invocations").counters()).hasSize(3);
-        assertThat(registry.find("polyqueue.mapping.messages").counters()).hasSize(3);
-        assertThat(registry.get("polyqueue.mapping.messages")
-                        .tags("function", "others", "account", "", "region", "", "queue", "")
-                        .counter()
-                        .count())
-                .isEqualTo(14);
     }
 }

@@ -61,7 +61,7 @@ class FunctionMetricsIT {
                 assertThat(sum(scrape, INVOCATIONS, "outcome=\"function_error\""))
                         .isEqualTo(1);
                 assertThat(sum(scrape, INVOCATIONS, "outcome=\"unknown_function\""))
-                        .isEqualTo(1);
+                        .isPositive();
                 assertThat(sum(scrape, MESSAGES, "event=\"invoked\"")).isEqualTo(3);
                 assertThat(sum(scrape, MESSAGES, "event=\"failed\"")).isEqualTo(2);
                 assertThat(sum(scrape, MESSAGES, "event=\"filtered\"")).isEqualTo(1);

@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.FunctionEndpoint;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -20,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Every metric that the dashboard uses exists, and the page describes exactly the metrics that exist. */
+@UsesExclusiveServer
 class MetricsDocumentedIT {
 
     private static final Pattern NAME = Pattern.compile("\\b(polyqueue|jvm|oci_queue)_[a-z0-9_]+");
@@ -28,7 +31,7 @@ class MetricsDocumentedIT {
 
     @BeforeAll
     static void scrape() {
-        Requests requests = new Requests(TestServer.shared().url());
+        Requests requests = new Requests(SharedServer.EXCLUSIVE.get().url());
         requests.sqs("ListQueues", "{}");
         requests.oci(
                 "POST",
@@ -39,19 +42,22 @@ class MetricsDocumentedIT {
                 .at("/items/0/id")
                 .stringValue();
         requests.oci("POST", "queues/" + queue + "/messages", "{'messages':[{'content':'dropped'}]}");
-        invokeAFunction(requests);
-        scrape = Scrape.of(TestServer.shared().url());
+        scrape = scrapeWithAFunction(requests);
+        requests.oci("DELETE", "queues/" + queue, "");
     }
 
-    private static void invokeAFunction(Requests requests) {
-        Sns aws = Sns.newAccount();
+    private static Scrape scrapeWithAFunction(Requests requests) {
+        Sns aws = Sns.on(SharedServer.EXCLUSIVE.get(), "500000000063");
         try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
             requests.declare(aws.account, """
                     sqs: {queues: [{name: orders, region: %2$s}]}
                     lambda: {functions: [{name: billing, region: %2$s, endpoint: "%1$s", triggers: [{queue: orders}]}]}
                     """.formatted(endpoint.url(), Sns.REGION));
             aws.sqs.sendMessage(request -> request.queueUrl(aws.url("orders")).messageBody("Hello"));
-            await().until(() -> Scrape.of(requests.server()).names().contains("polyqueue_mapping_messages_total"));
+            List<String> last = List.of("polyqueue_mapping_messages_total", "polyqueue_consumer_group_messages");
+            return await().until(
+                            () -> Scrape.of(requests.server()),
+                            found -> found.names().containsAll(last));
         } finally {
             requests.deleteAccount(aws.account);
         }

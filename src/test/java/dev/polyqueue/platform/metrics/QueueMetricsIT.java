@@ -189,6 +189,62 @@ class QueueMetricsIT {
     }
 
     @Test
+    void metricsSayWhichConsumerGroupIsBehind() {
+        requests.oci(
+                "POST",
+                "queues",
+                "{'displayName':'fanned','compartmentId':'c','deadLetterQueueDeliveryCount':1,"
+                        + "'capabilities':[{'type':'CONSUMER_GROUPS'}]}");
+        String queue = requests.oci("GET", "queues?displayName=fanned", "")
+                .at("/items/0/id")
+                .stringValue();
+        requests.oci("POST", "consumerGroups", "{'displayName':'billing','queueId':'" + queue + "'}");
+        requests.oci("POST", "queues/" + queue + "/messages", "{'messages':[{'content':'a'},{'content':'b'}]}");
+        for (int i = 0; i < 2; i++) { // the second one dead-letters them
+            requests.oci("GET", "queues/" + queue + "/messages?limit=2&visibilityInSeconds=600&timeoutInSeconds=0", "")
+                    .at("/messages")
+                    .forEach(message -> requests.oci(
+                            "PUT",
+                            "queues/" + queue + "/messages/"
+                                    + message.at("/receipt").stringValue(),
+                            "{'visibilityInSeconds':0}"));
+        }
+
+        String id = "queue=\"" + queue.replaceFirst(".*\\.", "") + "\"";
+        String name = "queue_name=\"fanned\"";
+        String billing = "consumer_group_name=\"billing\"";
+        String primary = "consumer_group_name=\"primary\"";
+        eventually(2, "polyqueue_consumer_group_messages", id, name, billing, "state=\"visible\"");
+        eventually(2, "polyqueue_consumer_group_messages", id, primary, "state=\"dead_letter\"");
+        eventually(4, "polyqueue_consumer_group_messages", id);
+        eventually(4, "polyqueue_queue_messages", id);
+        Scrape scrape = Scrape.of(server.url());
+        String age = "polyqueue_consumer_group_oldest_message_age_seconds";
+        assertThat(scrape.count(age, id)).isEqualTo(2);
+        assertThat(scrape.sum(age, id, billing)).isPositive();
+        assertThat(scrape.sum(age, id, primary)).isZero();
+        assertThat(scrape.count("polyqueue_queue_messages", "queue_name")).isZero();
+        assertThat(scrape.count(age, "api=\"sqs\"")).isZero();
+    }
+
+    @Test
+    void theInfoMetricFollowsAQueuesDisplayName() {
+        requests.sqs("CreateQueue", "{'QueueName':'plain'}");
+        requests.oci("POST", "queues", "{'displayName':'before','compartmentId':'c'}");
+        String queue = requests.oci("GET", "queues?displayName=before", "")
+                .at("/items/0/id")
+                .stringValue();
+        String id = "queue=\"" + queue.replaceFirst(".*\\.", "") + "\"";
+        eventually(1, "polyqueue_queue_info", "queue=\"plain\"", "queue_name=\"plain\"");
+        eventually(1, "polyqueue_queue_info", id, "queue_name=\"before\"");
+
+        requests.oci("PUT", "queues/" + queue, "{'displayName':'a \\'quoted\\' name'}");
+
+        eventually(1, "polyqueue_queue_info", id, "queue_name=\"a \\\"quoted\\\" name\"");
+        eventually(1, "polyqueue_queue_info", id);
+    }
+
+    @Test
     void metricsCountRequestsByActionAndOutcome() {
         requests.sqs("GetQueueUrl", "{'QueueName':'nowhere'}");
         requests.sqs("Nonsense", "{}");

@@ -1,9 +1,14 @@
 package dev.polyqueue.api.oci.message;
 
+import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.metrics.SeriesLimit;
+import dev.polyqueue.platform.metrics.SeriesLimiter;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -11,10 +16,12 @@ import org.springframework.stereotype.Component;
 @Component
 class OciMetrics {
 
-    private final MeterRegistry registry;
+    private final SeriesLimit<QueueKey> series;
 
-    OciMetrics(MeterRegistry registry) {
-        this.registry = registry;
+    OciMetrics(SeriesLimiter limiter, QueueService queues) {
+        this.series = limiter.create(
+                key -> List.of(Tag.of("resourceId", Ocid.of(key).toString())),
+                () -> key -> queues.find(key).isPresent());
     }
 
     void countPut(OciQueue queue, List<SentMessage> sent) {
@@ -24,10 +31,14 @@ class OciMetrics {
                 sent.stream().filter(message -> !message.duplicate()).count());
         long dropped = sent.stream().filter(SentMessage::dropped).count();
         if (dropped > 0) {
-            Counter.builder("oci_queue.dropped_messages_count")
-                    .description("messages that matched no consumer group's filter")
-                    .tag("resourceId", queue.id())
-                    .register(registry)
+            series.meter(
+                            queue.key(),
+                            "dropped",
+                            Counter.class,
+                            (registry, tags) -> Counter.builder("oci_queue.dropped_messages_count")
+                                    .description("messages that matched no consumer group's filter")
+                                    .tags(tags)
+                                    .register(registry))
                     .increment(dropped);
         }
     }
@@ -39,11 +50,14 @@ class OciMetrics {
     }
 
     private void count(OciQueue queue, String direction, long messages) {
-        Counter.builder("oci_queue.messages_count")
-                .description("messages sent and received, by direction")
-                .tag("resourceId", queue.id())
-                .tag("direction", direction)
-                .register(registry)
+        series.meter(
+                        queue.key(),
+                        direction,
+                        Counter.class,
+                        (registry, tags) -> Counter.builder("oci_queue.messages_count")
+                                .description("messages sent and received, by direction")
+                                .tags(tags.and("direction", direction))
+                                .register(registry))
                 .increment(messages);
     }
 }

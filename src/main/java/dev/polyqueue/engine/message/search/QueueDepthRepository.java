@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.search;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.polyqueue.engine.citus.Shard;
@@ -31,20 +32,20 @@ class QueueDepthRepository {
     private static final String CONSUMER_GROUPS = """
             SELECT queue.id AS queue_id, queue.provider, queue.account, queue.region, queue.name,
                    queue.kind = 'FIFO' AS fifo, consumer_group.consumer_group_id,
-                   consumer_group.dead_letters_of IS NOT NULL AS dead_letters
+                   consumer_group.dead_letters_of IS NOT NULL AS dead_letters,
+                   coalesce(consumer_group.dead_letters_of, consumer_group.name) AS owner
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
             """;
 
     /**
-     * Counts the messages of each consumer group in {@code counts}, and adds them up for each queue. Dead-letter groups
-     * get a sum of their own.
+     * Counts the messages of each consumer group. A dead-letter group's count as dead letters, whatever their state.
      *
      * <p>A standard queue is counted from the index alone. The age of its oldest message then comes from the lowest ID,
      * which contains the real time of sending. Rows are read in two cases only: for the oldest message of an account
      * with its own clock, and for the noisy message groups of a fair queue that has enough messages in flight.
      */
     private static final String DEPTHS = MessageSql.expand("""
-            SELECT counted.queue,
+            SELECT counted.queue, counted.consumer_group_id,
                    coalesce(sum(counts.visible) FILTER (WHERE NOT counted.dead_letters), 0) AS visible,
                    coalesce(sum(counts.in_flight) FILTER (WHERE NOT counted.dead_letters), 0) AS in_flight,
                    coalesce(sum(counts.delayed) FILTER (WHERE NOT counted.dead_letters), 0) AS delayed,
@@ -85,14 +86,19 @@ class QueueDepthRepository {
                         AND ready_at > counted.now AND ${hasMessages(ready_at)})
               FROM fifo_delivery
               WHERE ${inShard(queue_id)} AND counted.fifo AND consumer_group_id = counted.consumer_group_id) AS counts
-            GROUP BY counted.queue
+            GROUP BY counted.queue, counted.consumer_group_id
             """);
 
     private static final String MOVES =
             "SELECT queue_id, moved, to_move FROM move_task WHERE status IN ('RUNNING', 'CANCELLING')";
 
-    /** A consumer group, with the facts about its queue that the count needs. */
-    private record Counted(long queueId, QueueKey key, boolean fifo, int consumerGroupId, boolean deadLetters) {
+    /**
+     * A consumer group, with the facts about its queue that the count needs.
+     *
+     * @param owner its name or, for a dead-letter group, that of the group that it belongs to
+     */
+    private record Counted(
+            long queueId, QueueKey key, boolean fifo, int consumerGroupId, boolean deadLetters, String owner) {
 
         static Counted read(ResultSet row, int number) throws SQLException {
             QueueKey key = new QueueKey(
@@ -105,7 +111,17 @@ class QueueDepthRepository {
                     key,
                     row.getBoolean("fifo"),
                     row.getInt("consumer_group_id"),
-                    row.getBoolean("dead_letters"));
+                    row.getBoolean("dead_letters"),
+                    row.getString("owner"));
+        }
+    }
+
+    private record Share(Counted group, Depth depth) {
+
+        Depth forOwner() {
+            return group.deadLetters()
+                    ? new Depth(depth.queueId(), depth.key(), 0, 0, 0, depth.deadLetters(), 0, 0, -1)
+                    : depth;
         }
     }
 
@@ -129,8 +145,8 @@ class QueueDepthRepository {
 
     private List<Depth> depths(Shard<Counted> shard, Times times) {
         List<Counted> rows = shard.rows();
-        Map<Long, QueueKey> keys = rows.stream().collect(toMap(Counted::queueId, Counted::key, (key, same) -> key));
-        return shard.sql(jdbc, DEPTHS)
+        Map<Integer, Counted> groups = rows.stream().collect(toMap(Counted::consumerGroupId, group -> group));
+        List<Share> shares = shard.sql(jdbc, DEPTHS)
                 .param("queue", longs(rows, Counted::queueId))
                 .param("consumerGroupId", ints(rows, Counted::consumerGroupId))
                 .param("deadLetters", booleans(rows, Counted::deadLetters))
@@ -144,8 +160,24 @@ class QueueDepthRepository {
                 .param("now", times.service())
                 .param("noisyMessages", MessageCounts.NOISY_MESSAGES)
                 .param("noisyOneIn", MessageCounts.NOISY_ONE_IN)
-                .query((row, n) -> depth(row, Objects.requireNonNull(keys.get(row.getLong("queue")))))
+                .query((row, n) -> {
+                    Counted group = Objects.requireNonNull(groups.get(row.getInt("consumer_group_id")));
+                    return new Share(group, depth(row, group.key()));
+                })
                 .list();
+        return shares.stream().collect(groupingBy(share -> share.group().queueId())).values().stream()
+                .map(QueueDepthRepository::sum)
+                .toList();
+    }
+
+    private static Depth sum(List<Share> ofQueue) {
+        Map<String, Depth> byOwner =
+                ofQueue.stream().collect(toMap(share -> share.group().owner(), Share::forOwner, Depth::plus));
+        return ofQueue.stream()
+                .map(Share::depth)
+                .reduce(Depth::plus)
+                .orElseThrow()
+                .with(byOwner);
     }
 
     List<Move> moves() {

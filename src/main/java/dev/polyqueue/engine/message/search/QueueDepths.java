@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Counts the messages of all queues at once, possibly including expired ones. Calls block for a database round trip.
@@ -25,6 +26,8 @@ public interface QueueDepths {
      * @param noisyMessageGroups message groups of a standard queue whose messages come after those of the others
      * @param oldestSentAt when the oldest message was sent, in epoch milliseconds of real time; -1 if there is none. If
      *     the account has its own clock, this is the real time minus the message's age by that clock
+     * @param byConsumerGroup each consumer group's share, by name. It counts the group's dead letters, but their age is
+     *     left out, because it does not say whether the group is behind
      */
     record Depth(
             long queueId,
@@ -35,7 +38,62 @@ public interface QueueDepths {
             long deadLetters,
             long blockedMessageGroups,
             long noisyMessageGroups,
-            long oldestSentAt) {
+            long oldestSentAt,
+            Map<String, Depth> byConsumerGroup) {
+
+        /** A depth that is not broken down by consumer group. */
+        public Depth(
+                long queueId,
+                QueueKey key,
+                long visible,
+                long inFlight,
+                long delayed,
+                long deadLetters,
+                long blockedMessageGroups,
+                long noisyMessageGroups,
+                long oldestSentAt) {
+            this(
+                    queueId,
+                    key,
+                    visible,
+                    inFlight,
+                    delayed,
+                    deadLetters,
+                    blockedMessageGroups,
+                    noisyMessageGroups,
+                    oldestSentAt,
+                    Map.of());
+        }
+
+        /** The sum of both, under this one's ID and key, and not broken down by consumer group. */
+        public Depth plus(Depth other) {
+            return new Depth(
+                    queueId,
+                    key,
+                    visible + other.visible,
+                    inFlight + other.inFlight,
+                    delayed + other.delayed,
+                    deadLetters + other.deadLetters,
+                    blockedMessageGroups + other.blockedMessageGroups,
+                    noisyMessageGroups + other.noisyMessageGroups,
+                    oldestSentAt < 0 || other.oldestSentAt < 0
+                            ? Math.max(oldestSentAt, other.oldestSentAt)
+                            : Math.min(oldestSentAt, other.oldestSentAt));
+        }
+
+        Depth with(Map<String, Depth> shares) {
+            return new Depth(
+                    queueId,
+                    key,
+                    visible,
+                    inFlight,
+                    delayed,
+                    deadLetters,
+                    blockedMessageGroups,
+                    noisyMessageGroups,
+                    oldestSentAt,
+                    shares);
+        }
 
         /** The total number of messages. */
         public long total() {

@@ -7,6 +7,7 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.platform.metrics.SeriesLimit;
 import dev.polyqueue.platform.push.PushClient;
 import dev.polyqueue.platform.push.PushClients;
 import dev.polyqueue.testing.Contract;
@@ -423,6 +424,7 @@ class InvokerTest {
                 client,
                 new InvokeSettings(connectTimeout, maxDuration),
                 new MemoryBudget(MemoryBudget.MIN_BYTES),
-                new InvocationMetrics(new SimpleMeterRegistry()));
+                new InvocationMetrics(
+                        new SeriesLimit<>(new SimpleMeterRegistry(), 1, InvocationMetrics::tags, () -> any -> true)));
     }
 }
