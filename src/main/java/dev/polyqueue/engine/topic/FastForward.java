@@ -30,6 +30,7 @@ import java.util.function.Predicate;
  * pushes hold no memory.
  *
  * <p>A subscription that keeps it waiting for too long is left to the {@link Dispatcher}, and not waited for again.
+ * So is one that has no endpoint yet, whose attempts nobody would notice.
  */
 final class FastForward {
 
@@ -143,7 +144,7 @@ final class FastForward {
 
     private CompletableFuture<List<DuePush>> lease(List<Backlog> all) {
         List<Search> searches = all.stream()
-                .filter(backlog -> backlog.firstDueAt() <= until && isOfAccount(backlog))
+                .filter(backlog -> backlog.firstDueAt() <= until && isAwaited(backlog))
                 .filter(backlog -> !tooSlow.contains(backlog.subscriptionId()))
                 .map(backlog -> new Search(backlog.topicId(), backlog.subscriptionId(), MAX_PUSHES, until))
                 .toList();
@@ -155,9 +156,11 @@ final class FastForward {
                         .toList()));
     }
 
-    private boolean isOfAccount(Backlog backlog) {
+    private boolean isAwaited(Backlog backlog) {
         return topics.find(backlog.topicId(), backlog.subscriptionId())
                 .filter(topic -> topic.account().equals(account))
+                .flatMap(topic -> topic.subscription(backlog.subscriptionId())
+                        .filter(subscription -> !attemptRunner.awaitsEndpoint(topic, subscription)))
                 .isPresent();
     }
 

@@ -119,6 +119,11 @@ final class PushAttemptRunner {
         return new Target(reason == null ? queue : null, reason);
     }
 
+    /** See {@link PushSender#awaitsEndpoint}. */
+    boolean awaitsEndpoint(Topic topic, Subscription subscription) {
+        return pushSender(topic).awaitsEndpoint(topic, subscription);
+    }
+
     /** See {@link PushSender#maxPerSecond}. */
     OptionalInt maxPerSecond(Topic topic, Subscription subscription) {
         return pushSender(topic).maxPerSecond(topic, subscription);

@@ -67,6 +67,11 @@ public interface PushSender {
         return OptionalLong.empty();
     }
 
+    /** Whether every attempt would fail at once, because nobody has said yet where to send the message. */
+    default boolean awaitsEndpoint(Topic topic, Subscription subscription) {
+        return false;
+    }
+
     /**
      * The most pushes to an external endpoint that each server may start per second of the account's clock; empty for
      * no limit.

@@ -152,6 +152,18 @@ class TemplatesIT {
     }
 
     @Test
+    void aHandlerThatIsAttachedLateGetsItsTopicsMessage() {
+        publish(load(SAM), "a refund", "refund");
+        expect("topic=Events&type=skipped&exactly=2");
+
+        attach("Audit");
+        ok(tools.post("clock/advance", "{\"by\":\"5m\"}"));
+
+        assertThat(handler.awaitInvocations(1).get(0).bodies()).containsExactly("a refund");
+        assertThat(ok(tools.get("warnings")).at("/warnings")).isEmpty();
+    }
+
+    @Test
     void aHandlerRunsWithTheTemplatesSettingsAndOutlastsItsTimeout() {
         load(SAM);
         List.of("good", "bad", "third").forEach(body -> tools.send("orders-test", body));

@@ -10,6 +10,7 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.PollHistory;
 import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
+import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.concurrent.Deadline;
@@ -31,7 +32,8 @@ import org.springframework.stereotype.Component;
 /**
  * Defines the work that an application still has to do, which exact checks wait for and object to. A message is
  * unfinished if it is in a consumer group that {@linkplain #hasConsumer has a consumer}, be it visible, delayed or in
- * flight, or if it awaits a push or its retry.
+ * flight, or if it awaits a push or its retry. Like a queue without a consumer, a function without an endpoint has no
+ * work.
  */
 @Component
 @ConditionalOnTestTools
@@ -44,6 +46,7 @@ public final class UnfinishedWork {
     private final MessageService messages;
     private final PollHistory polls;
     private final PollerSupervisor triggers;
+    private final FunctionDelivery functions;
     private final DuplicateStore duplicates;
     private final History history;
     private final DatabaseBulkhead database;
@@ -54,6 +57,7 @@ public final class UnfinishedWork {
             MessageService messages,
             PollHistory polls,
             PollerSupervisor triggers,
+            FunctionDelivery functions,
             DuplicateStore duplicates,
             History history,
             DatabaseBulkhead database) {
@@ -62,6 +66,7 @@ public final class UnfinishedWork {
         this.messages = messages;
         this.polls = polls;
         this.triggers = triggers;
+        this.functions = functions;
         this.duplicates = duplicates;
         this.history = history;
         this.database = database;
@@ -126,17 +131,18 @@ public final class UnfinishedWork {
     private List<EventSource> sources(Set<String> accounts) {
         return Stream.<EventSource>concat(
                         groups(accounts),
-                        topics.search(accounts, "", MAX_TOPICS).stream().map(UnfinishedWork::confirmed))
+                        topics.search(accounts, "", MAX_TOPICS).stream().map(this::receiving))
                 .toList();
     }
 
-    /** What awaits a push to any other subscription is a confirmation, not a message. */
-    private static InTopic confirmed(Topic topic) {
+    /** What awaits a push to an unconfirmed subscription is a confirmation, not a message. */
+    private InTopic receiving(Topic topic) {
         return new InTopic(
                 topic,
                 topic.subscriptions().stream()
                         .filter(each -> topic.key().provider() != Provider.AWS
-                                || SubscriptionAttributes.of(each).status() == SubscriptionStatus.CONFIRMED)
+                                || SubscriptionAttributes.of(each).status() == SubscriptionStatus.CONFIRMED
+                                        && !functions.awaitsEndpoint(topic, each))
                         .toList());
     }
 

@@ -190,7 +190,6 @@ final class InactiveFunctionDetector {
                                 + ", and a message is waiting in"));
     }
 
-    /** A topic keeps no messages for a function without a handler. */
     private Stream<Inactive> withMissedMessages(Set<String> accounts) {
         return history.sinceReset(accounts).stream()
                 .filter(event -> event.type() == EventType.SKIPPED && !event.isNotSelected())

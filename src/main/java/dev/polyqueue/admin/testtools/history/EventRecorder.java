@@ -6,8 +6,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
 import dev.polyqueue.admin.testtools.history.ReceiveTracker.Late;
 import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
-import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
-import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
+import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Channel;
@@ -22,7 +21,6 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListener;
 import dev.polyqueue.engine.time.ClockRegistry;
@@ -344,9 +342,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     : List.of(attempt(EventType.CONFIRMATION_FAILED, push, why));
         } else {
             events = switch (outcome) {
-                case DELIVERED ->
-                    List.of(attempt(isSkipped(push, reason) ? EventType.SKIPPED : EventType.PUSHED, push, why));
-                case FAILED -> List.of(attempt(EventType.PUSH_FAILED, push, why));
+                case DELIVERED -> List.of(attempt(EventType.PUSHED, push, why));
+                case FAILED -> retried(push, why);
                 case DROPPED -> abandoned(push, why, why);
                 case DEAD_LETTERED ->
                     abandoned(
@@ -360,13 +357,12 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         history.add(push.topic().account(), events);
     }
 
-    /**
-     * A function that was not invoked must not satisfy a check for a push, as a text message that was not sent does.
-     */
-    private static boolean isSkipped(Push push, @Nullable String whyNotSent) {
-        return whyNotSent != null
-                && push.topic().key().provider() == Provider.AWS
-                && SubscriptionAttributes.of(push.subscription()).protocol() == SubscriptionProtocol.LAMBDA;
+    /** A test may leave a function without a handler on purpose, so that is no failure, and is recorded only once. */
+    private List<LoggedEvent> retried(Push push, String why) {
+        if (!FunctionDelivery.awaitedEndpoint(push.subscription(), why)) {
+            return List.of(attempt(EventType.PUSH_FAILED, push, why));
+        }
+        return push.failures() == 0 ? List.of(attempt(EventType.SKIPPED, push, why)) : List.of();
     }
 
     private List<LoggedEvent> abandoned(Push push, String why, String fate) {

@@ -78,9 +78,10 @@ public enum EventType {
     boolean isEnd() {
         return switch (this) {
             case DROPPED, DEAD_LETTERED, REDRIVEN, DELETED, EXPIRED, PURGED, PUSHED, PUSH_ABANDONED -> true;
-            case SKIPPED, CONFIRMATION_FAILED -> true;
+            case CONFIRMATION_FAILED -> true;
             case SENT, DEDUPLICATED, RECEIVED, EXTENDED, RELEASED, INVOKE_FAILED, PUBLISHED, PUSH_FAILED -> false;
             case LATE_DELETE, LATE_EXTENSION -> false;
+            case SKIPPED -> false; // a copy that exists is skipped only until its function has an endpoint
         };
     }
 }

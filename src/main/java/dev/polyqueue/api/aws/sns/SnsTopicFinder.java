@@ -1,7 +1,9 @@
 package dev.polyqueue.api.aws.sns;
 
+import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Leniency;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.engine.topic.Topic;
@@ -19,11 +21,13 @@ public class SnsTopicFinder {
     private final TopicService topics;
     private final SnsAccessControl access;
     private final AwsSettings settings;
+    private final Leniency leniency;
 
-    SnsTopicFinder(TopicService topics, SnsAccessControl access, AwsSettings settings) {
+    SnsTopicFinder(TopicService topics, SnsAccessControl access, AwsSettings settings, Leniency leniency) {
         this.topics = topics;
         this.access = access;
         this.settings = settings;
+        this.leniency = leniency;
     }
 
     /**
@@ -53,14 +57,32 @@ public class SnsTopicFinder {
     /**
      * The key of the topic that {@link #find} looks up.
      *
-     * @throws AwsException if the ARN is absent, malformed or in another region
+     * @throws AwsException if the ARN is absent, malformed, or in another region or partition
      */
     public TopicKey keyOf(@Nullable String text, String parameter, AwsCaller caller) {
         TopicArn arn = TopicArn.check(text, parameter);
         if (!arn.region().equals(caller.region()) && !settings.oneRegion()) {
             throw SnsError.invalidParameter("TopicArn");
         }
+        checkPartition(text, "TopicArn", caller);
         return new TopicArn(caller.region(), arn.account(), arn.name()).key();
+    }
+
+    /**
+     * Refuses the ARN of a topic or subscription whose partition is not its region's, unless the server is lenient.
+     *
+     * @param parameter the name in the error message
+     */
+    public void checkPartition(@Nullable String text, String parameter, AwsCaller caller) {
+        Optional.ofNullable(text).flatMap(Arn::parse).ifPresent(arn -> {
+            String expected = Arn.partitionOf(arn.region());
+            if (!arn.partition().equals(expected)
+                    && !leniency.tolerates(
+                            caller,
+                            "An ARN in " + arn.region() + " must start with arn:" + expected + ":, unlike " + arn)) {
+                throw SnsError.invalidParameter(parameter);
+            }
+        });
     }
 
     /** Looks up a topic, in the cache if possible. Accepts any characters in the key, and checks no permission. */

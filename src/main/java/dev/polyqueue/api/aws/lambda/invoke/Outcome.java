@@ -7,8 +7,9 @@ package dev.polyqueue.api.aws.lambda.invoke;
  * @param body the decoded answer of a success, of up to 6 MiB, so it should not be kept; otherwise empty
  * @param unanswered whether the endpoint closed the connection without responding. Either the event crashed the
  *     function, or a proxy has no function behind it
+ * @param timedOut whether the function has used up its time without a result
  */
-public record Outcome(Kind kind, String reason, byte[] body, boolean unanswered) {
+public record Outcome(Kind kind, String reason, byte[] body, boolean unanswered, boolean timedOut) {
 
     /** The rows of the table in section 2.2. */
     public enum Kind {

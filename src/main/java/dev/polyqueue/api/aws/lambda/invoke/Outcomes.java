@@ -48,7 +48,8 @@ final class Outcomes {
             String reason = isUp
                     ? "incomplete response: " + response.failure()
                     : "cannot reach " + url + ": it closed the connection without responding";
-            return new Outcome(isUp ? Kind.ENDPOINT_ERROR : Kind.NOT_REACHED, oneLine(reason), new byte[0], true);
+            return new Outcome(
+                    isUp ? Kind.ENDPOINT_ERROR : Kind.NOT_REACHED, oneLine(reason), new byte[0], true, false);
         }
         if (status == HttpStatus.TOO_MANY_REQUESTS.value()) {
             return failure(Kind.NOT_REACHED, url + " is throttling: it returned status 429");
@@ -74,10 +75,8 @@ final class Outcomes {
     }
 
     static Outcome timedOut(Endpoint endpoint) {
-        return failure(
-                Kind.ENDPOINT_ERROR,
-                "no response within the function's Timeout of "
-                        + endpoint.timeout().toMillis() + " ms");
+        return timeout("no response within the function's Timeout of "
+                + endpoint.timeout().toMillis() + " ms");
     }
 
     private static Outcome judge(Endpoint endpoint, PushResponse response, byte[] body, boolean sent) {
@@ -89,9 +88,14 @@ final class Outcomes {
         if (status != HttpStatus.OK.value()) {
             return failure(kind, "the endpoint returned status " + status + quote(error.orElse(start)));
         }
+        boolean sam = response.headers().getOrDefault(HttpHeaders.SERVER, "").startsWith(SAM_SERVER);
+        if (error.isEmpty() && start.isEmpty() && sam && !endpoint.allowEmptyAnswer()) {
+            return timeout("the response is empty, which is how SAM reports a timeout or a lost container. If the"
+                    + " handler returns nothing, declare the function with allowEmptyAnswer: true");
+        }
         return error.or(() -> whyNotAResult(endpoint, response, start, sent))
                 .map(reason -> failure(kind, reason))
-                .orElseGet(() -> new Outcome(Kind.SUCCESS, "", body, false));
+                .orElseGet(() -> new Outcome(Kind.SUCCESS, "", body, false, false));
     }
 
     private static Optional<String> reportedError(PushResponse response, byte[] body, String start) {
@@ -114,11 +118,6 @@ final class Outcomes {
             return Optional.of(endpoint.urlWithoutSecrets() + " returned an HTML page instead of a function's result."
                     + " Check the endpoint's port and path" + quote(start));
         }
-        boolean sam = response.headers().getOrDefault(HttpHeaders.SERVER, "").startsWith(SAM_SERVER);
-        if (start.isEmpty() && sam && !endpoint.allowEmptyAnswer()) {
-            return Optional.of("the response is empty, which is how SAM reports a timeout or a lost container. If the"
-                    + " handler returns nothing, declare the function with allowEmptyAnswer: true");
-        }
         return sent ? Optional.empty() : Optional.of("the endpoint responded before it had read the event");
     }
 
@@ -135,7 +134,11 @@ final class Outcomes {
     }
 
     private static Outcome failure(Kind kind, String reason) {
-        return new Outcome(kind, oneLine(reason), new byte[0], false);
+        return new Outcome(kind, oneLine(reason), new byte[0], false, false);
+    }
+
+    private static Outcome timeout(String reason) {
+        return new Outcome(Kind.ENDPOINT_ERROR, reason, new byte[0], false, true);
     }
 
     private static String oneLine(String reason) {

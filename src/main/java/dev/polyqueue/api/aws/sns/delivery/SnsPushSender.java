@@ -209,11 +209,12 @@ class SnsPushSender implements PushSender {
         Endpoint endpoint =
                 functions.endpointOf(push.topic(), push.subscription()).orElse(null);
         if (endpoint == null && functions.isDeclared(push.topic(), push.subscription())) {
-            return CompletableFuture.completedFuture(
-                    AttemptResult.discarded("The function has no endpoint, and no handler is attached"));
+            return CompletableFuture.completedFuture(AttemptResult.failed(FunctionDelivery.NO_HANDLER));
         }
         if (endpoint == null) {
-            return discard(push, FunctionDelivery.whyNoEndpoint(push.subscription()));
+            String reason = FunctionDelivery.whyNoEndpoint(push.subscription());
+            warnOfNoDelivery(push, reason);
+            return CompletableFuture.completedFuture(AttemptResult.failed(reason));
         }
         // As for a queue, rendering such an event would take many times the memory that its push has reserved
         if (notification(push).escapeBytes() > MAX_EVENT_BYTES) {
@@ -221,10 +222,15 @@ class SnsPushSender implements PushSender {
                     "its escaped control characters alone exceed the event size limit of " + MAX_EVENT_BYTES
                             + " bytes"));
         }
-        return functions.invoke(endpoint, () -> notification(push).event(push.subscription()));
+        return functions.invoke(push.topic(), endpoint, () -> notification(push).event(push.subscription()));
     }
 
     private CompletableFuture<AttemptResult> discard(Push push, String reason) {
+        warnOfNoDelivery(push, reason);
+        return CompletableFuture.completedFuture(AttemptResult.discarded(reason));
+    }
+
+    private void warnOfNoDelivery(Push push, String reason) {
         String warning = "Subscription %s to topic %s is not receiving messages: %s"
                 .formatted(push.subscription().name(), push.topic().key().name(), reason);
         // A test awaits texts and mails as events, and expects nothing to be sent
@@ -234,7 +240,6 @@ class SnsPushSender implements PushSender {
         if (logLimiter.tryAcquire(push.subscription().id())) {
             log.warn(warning);
         }
-        return CompletableFuture.completedFuture(AttemptResult.discarded(reason));
     }
 
     private HttpMessage httpMessage(Push push) {
@@ -278,6 +283,11 @@ class SnsPushSender implements PushSender {
     }
 
     @Override
+    public boolean awaitsEndpoint(Topic topic, Subscription subscription) {
+        return functions.awaitsEndpoint(topic, subscription);
+    }
+
+    @Override
     public OptionalInt maxPerSecond(Topic topic, Subscription subscription) {
         return SubscriptionAttributes.of(subscription).protocol().isHttp()
                 ? policy(topic, subscription).maxReceivesPerSecond()
@@ -299,6 +309,9 @@ class SnsPushSender implements PushSender {
 
     @Override
     public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
+        if (outcome == Push.Outcome.FAILED && FunctionDelivery.awaitedEndpoint(push.subscription(), reason)) {
+            return; // the attempt has warned, unless the function may lack an endpoint on purpose
+        }
         if (outcome == Push.Outcome.DELIVERED) {
             pushLog.succeeded(push);
         } else if (reason != null) {

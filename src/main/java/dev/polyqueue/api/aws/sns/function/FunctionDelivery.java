@@ -3,9 +3,12 @@ package dev.polyqueue.api.aws.sns.function;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.api.aws.lambda.invoke.FunctionUsage;
 import dev.polyqueue.api.aws.lambda.invoke.InvocationPermit;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Subscription;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,22 +30,38 @@ import org.springframework.stereotype.Component;
 @Component
 public class FunctionDelivery {
 
+    /** Why a declared function was not invoked. A test may leave it without a handler on purpose. */
+    public static final String NO_HANDLER = "The function has no endpoint, and no handler is attached";
+
     private final EndpointResolver endpoints;
     private final Invoker invoker;
     private final SigningKeyService keys;
+    private final FunctionUsage usage;
 
     /** The requests for a permit that have not been granted yet, with their accounts. */
     private final Map<CompletableFuture<InvocationPermit>, String> waiting = new ConcurrentHashMap<>();
 
-    FunctionDelivery(EndpointResolver endpoints, Invoker invoker, SigningKeyService keys) {
+    FunctionDelivery(EndpointResolver endpoints, Invoker invoker, SigningKeyService keys, FunctionUsage usage) {
         this.endpoints = endpoints;
         this.invoker = invoker;
         this.keys = keys;
+        this.usage = usage;
     }
 
     /** The endpoint of the function that the ARN names, in the topic's account and region; empty if it has none. */
     public Optional<Endpoint> endpointOf(Topic topic, Subscription subscription) {
         return keyOf(topic, subscription).flatMap(endpoints::find);
+    }
+
+    /** Whether the subscription is for a function that has no endpoint yet. Answers from memory. */
+    public boolean awaitsEndpoint(Topic topic, Subscription subscription) {
+        return SubscriptionAttributes.of(subscription).protocol() == SubscriptionProtocol.LAMBDA
+                && endpointOf(topic, subscription).isEmpty();
+    }
+
+    /** Whether an attempt has failed for that reason. The function may have got an endpoint since. */
+    public static boolean awaitedEndpoint(Subscription subscription, @Nullable String reason) {
+        return NO_HANDLER.equals(reason) || whyNoEndpoint(subscription).equals(reason);
     }
 
     /** See {@link EndpointResolver#isDeclared}. */
@@ -72,7 +92,8 @@ public class FunctionDelivery {
      *
      * @param event called on another thread, and may block
      */
-    public CompletableFuture<AttemptResult> invoke(Endpoint endpoint, Supplier<byte[]> event) {
+    public CompletableFuture<AttemptResult> invoke(Topic topic, Endpoint endpoint, Supplier<byte[]> event) {
+        usage.noteSubscription(endpoint.function(), topic.key());
         CompletableFuture<InvocationPermit> permit = invoker.awaitPermit(endpoint);
         waiting.put(permit, endpoint.function().account());
         return permit.whenComplete((granted, withdrawal) -> waiting.remove(permit))
@@ -83,16 +104,13 @@ public class FunctionDelivery {
     }
 
     private static AttemptResult resultOf(Outcome outcome) {
-        return switch (outcome.kind()) {
-            case SUCCESS -> AttemptResult.ACCEPTED;
-            // Three processing failures drop a message, so they don't include one that may never have arrived
-            case FUNCTION_ERROR, ENDPOINT_ERROR ->
-                outcome.unanswered()
-                        ? AttemptResult.failed(outcome.reason())
-                        : AttemptResult.processingFailed(outcome.reason());
-            case NOT_REACHED -> AttemptResult.failed(outcome.reason());
-            case UNKNOWN_FUNCTION -> AttemptResult.failedPermanently(outcome.reason());
-        };
+        if (outcome.kind() == Outcome.Kind.SUCCESS) {
+            return AttemptResult.ACCEPTED;
+        }
+        // Three processing failures drop a message, so only the function's own count. On AWS, there are no others
+        return outcome.kind() == Outcome.Kind.FUNCTION_ERROR || outcome.timedOut()
+                ? AttemptResult.processingFailed(outcome.reason())
+                : AttemptResult.failed(outcome.reason());
     }
 
     /** Ends the attempts of these accounts that still wait for a permit, after their pushes have been discarded. */

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Finds the subscriptions that requests name (contract section 1.4), and decides who may use them. */
@@ -24,6 +25,13 @@ class SnsSubscriptionFinder {
         this.topics = topics;
         this.access = access;
         this.clocks = clocks;
+    }
+
+    /** @throws dev.polyqueue.api.aws.error.AwsException if the ARN is absent, malformed or in the wrong partition */
+    SubscriptionArn parse(@Nullable String text, AwsCaller caller) {
+        SubscriptionArn arn = SubscriptionArn.check(text);
+        topics.checkPartition(text, "TopicArn", caller);
+        return arn;
     }
 
     /**

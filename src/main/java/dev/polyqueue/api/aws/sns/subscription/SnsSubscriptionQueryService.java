@@ -52,7 +52,7 @@ class SnsSubscriptionQueryService {
     }
 
     GetSubscriptionAttributesResult attributes(GetSubscriptionAttributesRequest request, AwsCaller caller) {
-        SubscriptionArn arn = SubscriptionArn.check(request.subscriptionArn());
+        SubscriptionArn arn = finder.parse(request.subscriptionArn(), caller);
         Topic topic = finder.topicOf(arn, caller).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
         Subscription subscription = finder.in(topic, arn).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
         finder.checkAccess(caller, topic, subscription);

@@ -220,6 +220,7 @@ class SnsSubscriptionService {
 
     ConfirmSubscriptionResult confirm(ConfirmSubscriptionRequest request, AwsCaller caller) {
         checkRegion(request.topicArn(), caller.region());
+        topicFinder.checkPartition(request.topicArn(), "Topic", caller);
         ConfirmationToken token = ConfirmationToken.check(request.token());
         // anybody may send this, so the topic is locked only for a valid token
         Topic topic = token.topic()
@@ -259,7 +260,7 @@ class SnsSubscriptionService {
     }
 
     void unsubscribe(UnsubscribeRequest request, AwsCaller caller) {
-        SubscriptionArn arn = SubscriptionArn.check(request.subscriptionArn());
+        SubscriptionArn arn = finder.parse(request.subscriptionArn(), caller);
         finder.topicOf(arn, caller).ifPresent(topic -> {
             access.checkName(caller, topic.key());
             topic.subscription(arn.id()).ifPresent(subscription -> {
@@ -306,7 +307,7 @@ class SnsSubscriptionService {
     }
 
     void setAttribute(SetSubscriptionAttributesRequest request, AwsCaller caller) {
-        SubscriptionArn arn = SubscriptionArn.check(request.subscriptionArn());
+        SubscriptionArn arn = finder.parse(request.subscriptionArn(), caller);
         Map<String, String> change =
                 Map.of(request.attributeName(), Objects.requireNonNullElse(request.attributeValue(), ""));
         Optional<Subscription> changed = finder.topicOf(arn, caller)

@@ -24,9 +24,14 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 import tools.jackson.databind.JsonNode;
@@ -187,17 +192,51 @@ class TopicSubscriptionIT {
         assertThat(sns.bodies(deadLetters)).isEmpty();
     }
 
-    @Test
-    @Contract(value = "5", evidence = Evidence.ASSUMED)
-    void aMessageSurvivesTenMinutesOf503ResponsesFromItsEndpoint() {
+    @ParameterizedTest
+    @ValueSource(ints = {404, 500, 502, 503, 504})
+    @Contract(
+            value = {"5", "8.8"},
+            evidence = Evidence.ASSUMED)
+    void aMessageSurvivesTenMinutesOfErrorStatusesFromItsEndpoint(int status) {
         startAndSubscribe();
-        endpoint.answering(Answer.of(503, ""));
+        endpoint.answering(Answer.of(status, ""));
         sns.publish(topic, "x");
         advance(600);
 
         endpoint.answering(Answer.ok("null")).forgetInvocations();
 
         assertThat(invocationsAfter(3_600)).isEqualTo(1);
+        assertThat(sns.bodies(deadLetters)).isEmpty();
+    }
+
+    static Stream<Answer> ownFailures() {
+        return Stream.of(
+                Answer.of(500, "{\"errorType\":\"Error\",\"errorMessage\":\"boom\"}"),
+                Answer.ok("Task timed out after 3.00 seconds"),
+                Answer.of(200, "", "Server: Werkzeug/3.1"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ownFailures")
+    void anErrorOrTimeoutThatTheEndpointReportsCountsTowardTheLimitOfThree(Answer answer) {
+        startAndSubscribe();
+        endpoint.answering(answer);
+
+        sns.publish(topic, "x");
+
+        assertThat(invocationsAfter(3_600)).isEqualTo(3);
+    }
+
+    @Test
+    void exceedingTheFunctionsTimeoutCountsTowardTheLimitOfThree() {
+        endpoint.answering(Answer.silent()).start();
+        declare(endpoint.url(), Duration.ofMillis(100));
+        sns.subscribe(topic, "lambda", function, Map.of());
+
+        sns.publish(topic, "x");
+
+        advance(3_600);
+        assertThat(tools.get("events?type=pushAbandoned").at("/events")).hasSize(1);
     }
 
     @Test
@@ -217,13 +256,13 @@ class TopicSubscriptionIT {
 
     @Test
     @Contract(value = "5", evidence = Evidence.ASSUMED)
-    void anHtmlPageIsAFailure() {
+    void anHtmlPageIsRetriedLikeAnErrorStatus() {
         startAndSubscribe();
         endpoint.answering(Answer.ok("<html></html>"));
 
         sns.publish(topic, "x");
 
-        assertThat(invocationsAfter(3_600)).isEqualTo(3);
+        assertThat(invocationsAfter(10)).isEqualTo(4);
         assertThat(tools.get("events?type=pushFailed").body().toString()).contains("an HTML page");
     }
 
@@ -265,17 +304,18 @@ class TopicSubscriptionIT {
     @Contract(
             value = {"5", "8.8"},
             evidence = Evidence.ASSUMED)
-    void theEnvelopeForAnUnknownFunctionIsDeadLetteredImmediately() {
+    void theEnvelopeForAnUnknownFunctionIsDeadLetteredAfterSixHours() {
         startAndSubscribe();
         endpoint.answering(Answer.of(404, ""));
 
         sns.publish(topic, "x");
 
-        JsonNode envelope = json(await().until(() -> sns.bodies(deadLetters), bodies -> !bodies.isEmpty())
-                .get(0));
+        advance(SIX_HOURS - 300);
+        assertThat(sns.bodies(deadLetters)).isEmpty();
+        advance(300);
+        JsonNode envelope = json(sns.bodies(deadLetters).get(0));
         assertThat(envelope.path("Message").asString()).isEqualTo("x");
         assertThat(envelope.has("UnsubscribeURL")).isTrue();
-        assertThat(invocationsAfter(3_600)).isEqualTo(1);
     }
 
     @Test
@@ -329,7 +369,7 @@ class TopicSubscriptionIT {
         proceed.countDown();
 
         await().until(() -> sns.server.bean(Dispatcher.class).inProgress(sns.account) == 0);
-        assertThat(endpoint.invocations()).hasSize(1);
+        assertThat(invocationsAfter(3_600)).isOne();
         assertThat(sns.bodies(deadLetters)).isEmpty();
     }
 
@@ -345,14 +385,48 @@ class TopicSubscriptionIT {
     }
 
     @Test
-    void aFunctionWithoutAnEndpointGetsNothingAndCausesNoDeadLetter() {
+    void aFunctionThatGetsItsEndpointFiveMinutesLateGetsTheMessage() {
+        sns.subscribe(topic, "lambda", function, Sns.redrivingTo(deadLetters, false));
+        sns.publish(topic, "x");
+        advance(300);
+        assertThat(tools.get("events?type=skipped&atLeast=1&wait=60s").status()).isEqualTo(200);
+
+        endpoint.start();
+        declare(endpoint.url());
+
+        advance(3_600);
+        assertThat(endpoint.awaitInvocations(1)).hasSize(1);
+        assertThat(sns.bodies(deadLetters)).isEmpty();
+    }
+
+    @Test
+    void aMessageForAFunctionThatNeverGetsAnEndpointIsDeadLetteredAfterSixHours() {
+        sns.subscribe(topic, "lambda", function, Sns.redrivingTo(deadLetters, false));
+        sns.publish(topic, "x");
+        assertThat(tools.get("events?type=skipped&atLeast=1&wait=60s").status()).isEqualTo(200);
+
+        advance(SIX_HOURS + 1);
+
+        await().until(() -> sns.bodies(deadLetters).size() == 1);
+        assertThat(tools.get("events?type=pushAbandoned&atLeast=1&wait=60s")
+                        .at("/events/0/attempt")
+                        .asInt())
+                .as("the clock does not stop at each retry")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void checksDoNotWaitForAFunctionWithoutAnEndpoint() {
         sns.subscribe(topic, "lambda", function, Sns.redrivingTo(deadLetters, false));
 
         sns.publish(topic, "x");
 
-        advance(SIX_HOURS + 1);
+        assertThat(tools.get("events?type=skipped&atLeast=1&wait=60s").body().toString())
+                .contains("The function bill has no endpoint");
+        advance(300);
         assertThat(sns.bodies(deadLetters)).isEmpty();
-        assertThat(tools.get("events?type=skipped").body().toString()).contains("The function bill has no endpoint");
+        assertThat(tools.get("events?type=skipped&exactly=1").status()).isEqualTo(200);
+        assertThat(tools.get("events?type=pushFailed&exactly=0").status()).isEqualTo(200);
         assertThat(tools.get("events?type=pushed&exactly=0").status()).isEqualTo(200);
         assertThat(tools.get("events?type=pushed&atLeast=1").at("/detail").stringValue())
                 .containsOnlyOnce("was skipped by topic")
@@ -385,11 +459,15 @@ class TopicSubscriptionIT {
     }
 
     private void declare(String url) {
+        declare(url, null);
+    }
+
+    private void declare(String url, @Nullable Duration timeout) {
         sns.server
                 .bean(FunctionService.class)
                 .createFunction(
                         new FunctionKey(sns.account, Sns.REGION, "bill"),
-                        new FunctionDefinition(url, null, null, false));
+                        new FunctionDefinition(url, null, timeout, false));
     }
 
     private void blockHandler() {

@@ -19,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
+import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.model.InvalidAttributeNameException;
 
 /** The mistakes that {@code polyqueue.aws.lenient} lets pass, on a server with the setting and on one without it. */
@@ -56,6 +57,43 @@ class LeniencyIT {
 
         assertInvalid("SQS endpoint ARN", () -> strict.subscribe(strict.topic(), "sqs", mistaken, raw));
         assertOneWarningFromEachServer(mistaken);
+    }
+
+    @Test
+    @Contract(value = "1.4", evidence = Evidence.ASSUMED)
+    void onlyALenientServerAcceptsAnArnWithAnotherRegionsPartition() {
+        String right = "arn:aws-us-gov:sns:us-gov-west-1:" + strict.account + ":orders";
+        String wrong = right.replace("aws-us-gov", "aws");
+        try (SnsClient gov = Sns.client(strict.server.url(), strict.account, "secret", "us-gov-west-1");
+                SnsClient tolerant = Sns.client(lenient.server.url(), strict.account, "secret", "us-gov-west-1")) {
+            gov.createTopic(request -> request.name("orders"));
+            tolerant.createTopic(request -> request.name("orders"));
+            String subscription = gov.subscribe(
+                            request -> request.topicArn(right).protocol("sms").endpoint("+15550100"))
+                    .subscriptionArn();
+
+            tolerant.publish(request -> request.topicArn(wrong).message("x"));
+            assertInvalid(
+                    "TopicArn",
+                    () -> gov.publish(request -> request.topicArn(wrong).message("x")));
+            assertInvalid(
+                    "TopicArn",
+                    () -> gov.publish(request -> request.targetArn(wrong).message("x")));
+            assertOneWarningFromEachServer(wrong);
+
+            assertInvalid("TopicArn", () -> gov.deleteTopic(request -> request.topicArn(wrong)));
+            assertInvalid("TopicArn", () -> gov.listTagsForResource(request -> request.resourceArn(wrong)));
+            assertInvalid(
+                    "Topic",
+                    () -> gov.confirmSubscription(
+                            request -> request.topicArn(wrong).token("00")));
+            assertInvalid(
+                    "TopicArn",
+                    () -> gov.unsubscribe(request -> request.subscriptionArn(subscription.replace(right, wrong))));
+            assertThat(gov.listSubscriptionsByTopic(request -> request.topicArn(right))
+                            .subscriptions())
+                    .hasSize(1);
+        }
     }
 
     @Test
