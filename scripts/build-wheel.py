@@ -20,6 +20,13 @@ source, output = map(Path, sys.argv[1:])
 project = tomllib.loads((source / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 package = project["name"].replace("-", "_")
 version = re.sub(r"-rc\.?", "rc", project["version"])  # Python spells 1.0.0-rc.1 as 1.0.0rc1
+files = {
+    file.relative_to(source).as_posix(): file.read_bytes()
+    for file in sorted((source / package).rglob("*"))
+    if file.is_file() and "__pycache__" not in file.parts
+}
+# pip keeps an installed package that has the same version, so other code must get another one
+version += "+h" + hashlib.sha256(repr((project, files)).encode()).hexdigest()[:8]
 stem = f"{package}-{version}"
 
 metadata = {
@@ -37,11 +44,6 @@ metadata = {
         for group, entries in project["entry-points"].items()
         for line in (f"[{group}]", *(f"{name} = {value}" for name, value in entries.items()))
     ],
-}
-files = {
-    file.relative_to(source).as_posix(): file.read_bytes()
-    for file in sorted((source / package).rglob("*"))
-    if file.is_file() and "__pycache__" not in file.parts
 }
 files |= {f"{stem}.dist-info/{name}": "\n".join([*lines, ""]).encode() for name, lines in metadata.items()}
 files |= {f"{stem}.dist-info/{name}": (source / name).read_bytes() for name in project["license-files"]}
