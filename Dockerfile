@@ -19,6 +19,9 @@ RUN mkdir -p ~/.m2 && ln -sf /build/.mvn/settings.xml ~/.m2/ && $BUILD -Dspring-
 COPY db db
 COPY openapi openapi
 COPY src/main src/main
+# The build cannot see the checkout, so it is told the commit
+ARG REVISION=unknown
+RUN [ "$REVISION" = unknown ] || printf 'git.commit.id.abbrev=%.8s\n' "$REVISION" > src/main/resources/git.properties
 # Fixed file dates keep a layer identical until its content changes
 RUN $BUILD && java -Djarmode=tools -jar target/polyqueue.jar extract --layers --destination layers \
     && install -m 644 target/classes/META-INF/LICENSE target/classes/META-INF/THIRD-PARTY-NOTICES.txt layers/application \

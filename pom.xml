@@ -367,11 +367,59 @@
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>build-info</id>
+            <goals>
+              <goal>build-info</goal>
+            </goals>
+            <configuration>
+              <!-- it would be the fixed outputTimestamp -->
+              <excludeInfoProperties>time</excludeInfoProperties>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- Records the commit in git.properties. Without this condition, a copy of the sources inside another project
+         would get that project's commit -->
+    <profile>
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- git-commit-id-maven-plugin names the wrong commit in a worktree, and fails if Git does -->
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>commit</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <mkdir dir="${project.build.outputDirectory}"/>
+                    <exec executable="git" failifexecutionfails="false" errorproperty="ignored"
+                          output="${project.build.outputDirectory}/git.properties">
+                      <arg line="log -1 --no-show-signature --abbrev=8 --format=git.commit.id.abbrev=%h"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Everything that only tests need. It is a profile because Maven would otherwise download it for a build that
          skips the tests, too -->
     <profile>

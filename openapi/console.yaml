@@ -4405,6 +4405,12 @@ components:
       properties:
         version:
           type: string
+        commit:
+          type: string
+          description: The abbreviated Git commit that it was built from; absent if unknown
+        schemaVersion:
+          type: string
+          description: The version of its last database migration
         now:
           type: string
           format: date-time
@@ -4448,6 +4454,7 @@ components:
       - executors
       - now
       - problems
+      - schemaVersion
       - servers
       - started
       - tables

@@ -83,13 +83,33 @@ paths:
     get:
       operationId: getInfo
       tags: [Health]
-      summary: Properties that start with `info.`
+      summary: Show the version, the commit and the schema version
       responses:
         '200':
-          description: Empty, unless such properties are set
+          description: The build. `git` is absent if the commit is unknown
           content:
             application/vnd.spring-boot.actuator.v3+json:
-              schema: {type: object}
+              schema:
+                type: object
+                properties:
+                  build:
+                    type: object
+                    properties:
+                      group: {type: string}
+                      artifact: {type: string}
+                      name: {type: string}
+                      version: {type: string}
+                  git:
+                    type: object
+                    properties:
+                      commit:
+                        type: object
+                        properties:
+                          id: {type: string}
+                  schema:
+                    type: object
+                    properties:
+                      version: {type: string}
   /actuator/metrics:
     get:
       operationId: listMetrics

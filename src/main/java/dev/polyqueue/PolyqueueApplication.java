@@ -24,7 +24,7 @@ import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfigura
 @EnableConfigurationProperties(PolyqueueSettings.class)
 public class PolyqueueApplication {
 
-    /** Starts the server, unless the arguments ask for the help, the version or a command of the {@link Launcher}. */
+    /** Starts the server, unless the arguments ask for the help, the version or a command. */
     public static void main(String[] args) {
         if (Launcher.isCommand(args)) {
             System.exit(Launcher.run(args));
@@ -34,18 +34,27 @@ public class PolyqueueApplication {
             System.out.print(answer);
             return;
         }
+        List<String> arguments = extractSystemProperties(args);
+        String command = arguments.isEmpty() ? "" : arguments.get(0);
+        switch (command) {
+            case "backup", "restore" -> System.exit(BackupCommand.run(command, arguments.subList(1, arguments.size())));
+            default -> startServer(arguments);
+        }
+    }
+
+    private static void startServer(List<String> arguments) {
         // Logging is not set up yet, and standard output may be reserved for JSON logs
         System.err.println("Polyqueue is starting");
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
         FatalErrors.installFor(application);
-        application.run(extractSystemProperties(args));
+        application.run(arguments.toArray(String[]::new));
     }
 
     /**
      * Turns {@code -Dname=value} arguments into system properties and returns the other arguments. Users of ElasticMQ's
      * image pass such options after the program name.
      */
-    private static String[] extractSystemProperties(String[] args) {
+    private static List<String> extractSystemProperties(String[] args) {
         List<String> others = new ArrayList<>();
         for (String argument : args) {
             if (argument.matches("(?s)-D[^=]+=.*")) {
@@ -55,6 +64,6 @@ public class PolyqueueApplication {
                 others.add(argument);
             }
         }
-        return others.toArray(String[]::new);
+        return others;
     }
 }

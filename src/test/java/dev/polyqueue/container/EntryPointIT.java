@@ -152,6 +152,19 @@ class EntryPointIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"backup", "restore"})
+    void polyqueuesOwnCommandsArePassedOn(String command) throws Exception {
+        executable("bin/java", "#!/bin/sh\necho \"$@\"");
+        ProcessBuilder builder = TestEnvironment.process(
+                        "docker/docker-entrypoint.sh", command, "shop.backup", "--polyqueue.data-dir=/data")
+                .redirectErrorStream(true);
+        builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+
+        assertThat(builder.start().inputReader().readLine())
+                .endsWith("polyqueue.jar " + command + " shop.backup --polyqueue.data-dir=/data");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             LOCALSTACK_HOST=localstack:4567                                  | http://localstack:4567 |
             LOCALSTACK_HOST=my_stack                                         | http://my_stack:4566   |

@@ -51,6 +51,16 @@ final class Ledger {
         failures.add(failure);
     }
 
+    /** The messages whose send has been confirmed so far. */
+    Set<String> confirmedSends() {
+        return new HashSet<>(sent);
+    }
+
+    /** The messages that a client has tried to delete so far. */
+    Set<String> attemptedDeletes() {
+        return new HashSet<>(deleting);
+    }
+
     int deletions() {
         return deleted.size();
     }

@@ -11,14 +11,17 @@ import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.TransactionRetry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.platform.settings.Build;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.persistence.autoconfigure.EntityScan;
 import org.springframework.context.annotation.Bean;
@@ -140,6 +143,13 @@ class DatabaseConfiguration {
     @Bean
     WorkerPool listingPool(DatabaseTimeouts timeouts) {
         return WorkerPool.fixed("listing", 2, timeouts.request());
+    }
+
+    /** Spring Boot adds the version and the commit to {@code /actuator/info}. */
+    @Bean
+    InfoContributor schemaInfoContributor() {
+        return info -> info.withDetail(
+                "schema", Map.of("version", Build.current().schemaVersion().getVersion()));
     }
 
     @Bean

@@ -4,7 +4,6 @@ import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TimeZone;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
@@ -20,9 +19,6 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
 
     @Override
     public void initialize(GenericApplicationContext context) {
-        // The driver sends Java's time zone with every login, and has no setting for another one. PostgreSQL refuses
-        // names that it lacks, such as Asia/Calcutta. Logging is already set up, and keeps the local time
-        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         Environment environment = context.getEnvironment();
         PolyqueueSettings settings = PolyqueueSettings.of(environment);
         DatabaseStart start = new DatabaseStart(
@@ -33,7 +29,7 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
         context.getDefaultListableBeanFactory().registerDisposableBean(BEAN, start::close);
     }
 
-    private static DatabaseSource source(PolyqueueSettings settings, Environment environment) {
+    static DatabaseSource source(PolyqueueSettings settings, Environment environment) {
         PolyqueueSettings.Database given = settings.database();
         if (given.url() == null || !given.isGiven()) {
             // With custom Flyway settings, the tables may differ from those of the template

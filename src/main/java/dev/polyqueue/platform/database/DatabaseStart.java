@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,9 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     }
 
     DatabaseStart start() {
+        // The driver sends Java's time zone with every login, and has no setting for another one. PostgreSQL refuses
+        // names that it lacks, such as Asia/Calcutta. Logging is already set up, and keeps the local time
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         thread.start();
         return this;
     }

@@ -15,6 +15,19 @@ final class Format1 {
 
     private Format1() {}
 
+    /** Whether a first migration with this checksum has created this format or today's baseline. */
+    static boolean isKnownBaseline(int checksum) {
+        return checksum == CHECKSUM || checksum == BASELINE_CHECKSUM;
+    }
+
+    /** Lets today's baseline take a backup's rows, if they have this format. The next migration drops the default. */
+    static void prepareRestore(JdbcClient jdbc, int checksum) {
+        if (checksum == CHECKSUM) {
+            jdbc.sql("ALTER TABLE queue ALTER deduplication_ms SET DEFAULT 300000")
+                    .update();
+        }
+    }
+
     /**
      * Makes Flyway accept the schema, if it has this format. The transaction must then run the remaining migrations.
      *

@@ -43,7 +43,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     private static final Logger log = LoggerFactory.getLogger(SchemaMigration.class);
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final String DEADLOCK = "40P01";
     private static final int MAX_ATTEMPTS = 10;
@@ -128,7 +128,8 @@ class SchemaMigration implements FlywayMigrationStrategy {
         }
     }
 
-    private void migrate(Flyway configured, DataSource transaction, boolean citus) {
+    /** Migrates within a {@link MigrationTransaction}. */
+    void migrate(Flyway configured, DataSource transaction, boolean citus) {
         Configuration configuration = configured.getConfiguration();
         JdbcClient jdbc = JdbcClient.create(transaction);
         SearchPath path = SearchPath.of(jdbc);
@@ -152,7 +153,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
             return;
         }
         if (citus && jdbc.sql(IS_RESTORED_DUMP).query(Boolean.class).single()) {
-            jdbc.sql(LOCK).param(schema).query(row -> {});
+            lock(jdbc, schema);
             jdbc.sql("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'")
                     .update();
         }
@@ -163,7 +164,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         if (flywaySchema == null) {
             checkCreatePermission(jdbc, schema);
         }
-        jdbc.sql(LOCK).param(schema).query(row -> {});
+        lock(jdbc, schema);
         if (isNewerButCompatible(own, adapted, jdbc)) { // a newer server may have had the lock first
             return;
         }
@@ -178,6 +179,11 @@ class SchemaMigration implements FlywayMigrationStrategy {
         } else if (result.migrationsExecuted > 0 && citus) {
             log.info("Distributed the tables with Citus");
         }
+    }
+
+    /** Keeps others from migrating the schema until the transaction ends. */
+    static void lock(JdbcClient jdbc, String schema) {
+        jdbc.sql(LOCK).param(schema).query(row -> {});
     }
 
     /**
@@ -259,12 +265,12 @@ class SchemaMigration implements FlywayMigrationStrategy {
         }
     }
 
-    private static String quoted(String identifier) {
+    static String quoted(String identifier) {
         return '"' + identifier.replace("\"", "\"\"") + '"';
     }
 
     /** Says why the schema cannot be used and what to do. Flyway's messages are long and refer to its own commands. */
-    private String explain(Exception failure) {
+    String explain(Exception failure) {
         if (failure instanceof FlywayValidateException) {
             String cannotContinue =
                     " created by a build of Polyqueue that is too old to migrate. Run that build instead, or ";

@@ -61,6 +61,11 @@ record Cluster(Path home, boolean durable) {
         void create(Cluster cluster, Programs programs) throws IOException;
     }
 
+    /** The place for this major version's files in a data directory. */
+    static Path homeIn(Path directory) {
+        return directory.resolve("pg" + Binaries.major());
+    }
+
     /**
      * Opens the files in the directory. On the first start, they are created in a sibling directory that is then
      * renamed, so that an interruption leaves nothing incomplete.
@@ -124,10 +129,10 @@ record Cluster(Path home, boolean durable) {
                     .max(Comparator.naturalOrder());
             if (other.isPresent()) {
                 throw new EmbeddedPostgresException(("%1$s holds the data of PostgreSQL %2$s, but this release bundles"
-                                + " PostgreSQL %3$s, which cannot read it. To move the data: 1. Start the release that"
-                                + " wrote it, and run pg_dump. 2. Stop it, and move %1$s out of the data directory."
-                                + " 3. Start this release, run pg_restore, and restart it. The commands are under"
-                                + " \"Upgrades\" in docs/operations/operating.md. To start empty instead, delete %1$s.")
+                                + " PostgreSQL %3$s, which cannot read it. To move the data: 1. With the release that"
+                                + " wrote it, run java -jar polyqueue.jar backup <file>. 2. Move %1$s out of the data"
+                                + " directory. 3. With this release, run java -jar polyqueue.jar restore <file>."
+                                + " To start empty instead, delete %1$s.")
                         .formatted(
                                 other.get(),
                                 other.get().getFileName().toString().substring(2),

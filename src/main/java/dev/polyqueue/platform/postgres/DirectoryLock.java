@@ -27,6 +27,13 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
         return lock;
     }
 
+    /** Whether a process is using the directory. */
+    static boolean isHeld(Path directory) {
+        try (DirectoryLock lock = open(directory, directory.resolve("lock"))) {
+            return !lock.isAcquired();
+        }
+    }
+
     private static DirectoryLock open(Path directory, Path file) {
         try {
             Files.createDirectories(directory);

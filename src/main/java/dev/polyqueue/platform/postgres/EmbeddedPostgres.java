@@ -71,7 +71,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         Path home = directory.toAbsolutePath().normalize();
         DirectoryLock lock = DirectoryLock.acquire(home);
         try {
-            Path data = home.resolve("pg" + Binaries.major());
+            Path data = Cluster.homeIn(home);
             Cluster.refuseOtherVersions(data);
             LaunchMode mode = LaunchMode.choose(home, data);
             if (mode.changesUser()) {

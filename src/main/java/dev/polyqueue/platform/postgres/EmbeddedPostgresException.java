@@ -47,7 +47,7 @@ public final class EmbeddedPostgresException extends RuntimeException {
     }
 
     /** The reason in words rather than as an exception class, with the file if the exception names one. */
-    static String reason(IOException e) {
+    public static String reason(IOException e) {
         if (!(e instanceof FileSystemException failure) || failure.getFile() == null) {
             return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         }

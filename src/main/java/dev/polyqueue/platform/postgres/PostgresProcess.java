@@ -120,6 +120,11 @@ final class PostgresProcess {
                 .orElse(Map.of());
     }
 
+    /** The port of the cluster's server, if it accepts connections. */
+    static Optional<Integer> port(Cluster cluster) {
+        return PidFile.read(cluster.data()).filter(PidFile::ready).map(PidFile::port);
+    }
+
     /** Stops a server that a killed Polyqueue has left behind, on systems where the kernel does not stop it. */
     static void stopOrphan(Programs programs, Cluster cluster) {
         PidFile.read(cluster.data()).flatMap(PidFile::server).ifPresent(server -> {
@@ -189,17 +194,19 @@ final class PostgresProcess {
      * The state that a running server records in {@code postmaster.pid}.
      *
      * @param pid the server's process id, from the first line
+     * @param port from the fourth line; 0 until the server is ready
      * @param ready whether the server accepts connections, from the eighth line
      */
-    private record PidFile(long pid, boolean ready) {
+    private record PidFile(long pid, int port, boolean ready) {
 
         static Optional<PidFile> read(Path data) {
             try {
                 // Accepts any bytes, because the second line is a path in the system's code page
                 List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"), StandardCharsets.ISO_8859_1);
                 long pid = Long.parseLong(lines.get(0).strip());
-                return Optional.of(new PidFile(
-                        pid, lines.size() > 7 && lines.get(7).strip().equals("ready")));
+                boolean ready = lines.size() > 7 && lines.get(7).strip().equals("ready");
+                return Optional.of(
+                        new PidFile(pid, ready ? Integer.parseInt(lines.get(3).strip()) : 0, ready));
             } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
                 return Optional.empty(); // missing, or just being written
             }

@@ -1,12 +1,8 @@
 package dev.polyqueue.platform.settings;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /** The output of {@code --help} and {@code --version}. */
 public final class Usage {
@@ -20,10 +16,9 @@ public final class Usage {
     private static final String TEXT = """
             Polyqueue is a queue server for Amazon SQS and SNS, OCI Queue and Alibaba MNS.
 
-            Usage: java -jar polyqueue.jar [--<setting>=<value> ...]
-                   java -jar polyqueue.jar <command> | --version
+            Usage: java -jar polyqueue.jar [<command>] [--<setting>=<value> ...] | --version
 
-            Common settings, all optional:
+            Common settings, all optional, or as variables such as POLYQUEUE_PORT:
               --polyqueue.port=9324           The port for all APIs; 0 picks a free port
               --server.address=0.0.0.0        Let containers and other machines connect
               --polyqueue.keys-file=<file>    Require keys; otherwise anyone has full access
@@ -33,13 +28,13 @@ public final class Usage {
               --polyqueue.throwaway=true      Start empty and keep no data
               --polyqueue.ephemeral=true      The same, on a free port, until stdin closes
 
-            Commands for the servers that the test clients keep between test runs:
-              lease    Reserve a clean server, print its URL, and hold it until stdin closes
-              status   List the kept servers
-              stop     Stop the kept servers and delete their data
-              prepare  Fill the cache that speeds up their start, so that CI can save it
+            Commands:
+              backup <file>   Save all queues and messages, even while the server runs
+              restore <file>  Load a backup into an empty database or data directory
+              lease           Reserve a test server and print its URL, until stdin closes
+              status, stop    List the kept test servers, or stop them and delete their data
+              prepare         Fill the cache that speeds up their start, for CI to save
 
-            Settings can also be environment variables, such as POLYQUEUE_PORT.
             """ + ALL_SETTINGS + "\n";
 
     private Usage() {}
@@ -50,15 +45,6 @@ public final class Usage {
         if (all.stream().anyMatch(HELP::contains)) {
             return TEXT;
         }
-        return all.contains(VERSION) ? "Polyqueue " + version() + "\n" : null;
-    }
-
-    private static String version() {
-        try {
-            return PropertiesLoaderUtils.loadProperties(new ClassPathResource("application.properties"))
-                    .getProperty("spring.application.version");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return all.contains(VERSION) ? "Polyqueue " + Build.current().describe() + "\n" : null;
     }
 }

@@ -221,7 +221,8 @@ class EmbeddedPostgresIT {
 
         assertThatThrownBy(() -> EmbeddedPostgres.start(directory).close())
                 .isInstanceOf(EmbeddedPostgresException.class)
-                .hasMessageContainingAll(other + " holds the data of PostgreSQL " + other.substring(2), "pg_dump");
+                .hasMessageContainingAll(
+                        other + " holds the data of PostgreSQL " + other.substring(2), "backup <file>");
         assertThat(directory).isDirectoryNotContaining("glob:**/pg" + Binaries.major() + "*");
     }
 }

@@ -7,6 +7,7 @@ import dev.polyqueue.platform.database.DatabaseStatistics.Table;
 import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
 import dev.polyqueue.platform.database.DatabaseStatistics.Version;
 import dev.polyqueue.platform.database.DatabaseStatus;
+import dev.polyqueue.platform.settings.Build;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -14,7 +15,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ApplicationContext;
 import org.springframework.stereotype.Service;
 
@@ -25,7 +25,7 @@ class ServerStatusService {
 
     private static final String BATCH = "polyqueue.batch.";
 
-    private final String version;
+    private final Build build = Build.current();
     private final long startedAt;
     private final ReceiverRegistry receivers;
     private final MeterRegistry meters;
@@ -34,14 +34,12 @@ class ServerStatusService {
     private final Clock clock;
 
     ServerStatusService(
-            @Value("${spring.application.version}") String version,
             ApplicationContext context,
             ReceiverRegistry receivers,
             MeterRegistry meters,
             DatabaseStatistics database,
             DatabaseStatus status,
             Clock clock) {
-        this.version = version;
         this.startedAt = context.getStartupDate();
         this.receivers = receivers;
         this.meters = meters;
@@ -62,7 +60,9 @@ class ServerStatusService {
                 .map(server -> new ServerInstance(server.address(), Instant.ofEpochMilli(server.since())))
                 .toList();
         return new ServerView(
-                version,
+                build.version(),
+                build.commit(),
+                build.schemaVersion().getVersion(),
                 Instant.ofEpochMilli(now),
                 Instant.ofEpochMilli(startedAt),
                 ServerProblems.of(status.explanation(), executors, oldest, database.xminHolders(), tables, now),

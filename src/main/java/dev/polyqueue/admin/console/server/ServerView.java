@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The server that responds, and its database.
  *
+ * @param commit the abbreviated Git commit that it was built from; absent if unknown
+ * @param schemaVersion the version of its last database migration
  * @param problems the conditions that need attention
  * @param servers the servers that share the database, including this one
  * @param waitingConsumers how many requests are waiting for messages on this server
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ServerView(
         String version,
+        @Nullable String commit,
+        String schemaVersion,
         Instant now,
         Instant started,
         List<ServerProblem> problems,

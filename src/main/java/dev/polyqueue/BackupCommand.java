@@ -1,0 +1,81 @@
+package dev.polyqueue;
+
+import dev.polyqueue.platform.backup.BackupException;
+import dev.polyqueue.platform.backup.Progress;
+import dev.polyqueue.platform.database.DatabaseCommands;
+import dev.polyqueue.platform.settings.ForeignVariables;
+import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.platform.settings.SettingAliases;
+import dev.polyqueue.platform.settings.Settings;
+import java.io.Console;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+
+/** The commands {@code backup} and {@code restore}. They read the server's settings, but create none of its beans. */
+final class BackupCommand {
+
+    /** These describe a server's start. */
+    private static final Map<String, Object> QUIET_LOGGERS = Map.of(
+            "logging.level.dev.polyqueue.platform.database.DatabaseStart", "WARN",
+            "logging.level.dev.polyqueue.platform.database.EmbeddedDatabase", "WARN",
+            "logging.level.dev.polyqueue.platform.database.SchemaMigration", "WARN");
+
+    private BackupCommand() {}
+
+    /** Returns the exit status: 0, 1 after a failure, or 2 for wrong arguments. */
+    static int run(String command, List<String> arguments) {
+        List<String> files =
+                arguments.stream().filter(each -> !each.startsWith("-")).toList();
+        if (files.size() != 1) {
+            System.err.println("Usage: java -jar polyqueue.jar " + command + " <file> [--<setting>=<value> ...]");
+            return 2;
+        }
+        boolean isBackup = command.equals("backup");
+        String failed = isBackup ? "Cannot back up. " : "Cannot restore. ";
+        String[] options =
+                arguments.stream().filter(each -> each.startsWith("-")).toArray(String[]::new);
+        try (DatabaseCommands database = new DatabaseCommands(settings(options))) {
+            SpringApplication.getShutdownHandlers().add(database::close); // for Ctrl-C
+            Path file = Path.of(files.get(0));
+            String result;
+            try (Progress progress = new Progress(terminal())) {
+                result = isBackup ? database.backup(file, progress) : database.restore(file, progress);
+            }
+            System.out.println(result);
+            return 0;
+        } catch (InvalidSettingException e) {
+            System.err.println(failed + e.sentence());
+        } catch (BackupException | InvalidPathException e) {
+            System.err.println(failed + e.getMessage());
+        }
+        return 1;
+    }
+
+    private static Environment settings(String[] options) {
+        StandardEnvironment environment = new StandardEnvironment();
+        ForeignVariables.hide(environment);
+        SpringApplication application = new SpringApplication(BackupCommand.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        application.setEnvironment(environment);
+        application.setDefaultProperties(QUIET_LOGGERS);
+        ConfigurableApplicationContext context = application.run(options);
+        new SettingAliases().initialize(context);
+        new Settings(PolyqueueApplication.class).check(environment).forEach(System.err::println);
+        return environment;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // the method that replaces the check needs Java 22
+    private static PrintWriter terminal() {
+        Console console = System.console();
+        return console == null ? new PrintWriter(Writer.nullWriter()) : console.writer();
+    }
+}
