@@ -47,14 +47,14 @@ export class ServerScreen extends Component {
     if (!server) {
       return this.server.notice();
     }
-    const { version, started, problems, databaseVersion, databaseSize } = server;
+    const { version, commit, schemaVersion, started, problems, databaseVersion, databaseSize } = server;
     return [
       div(
         { class: 'heading' },
         div(
           h1('Server'),
           small(
-            `Polyqueue ${version} · started `,
+            `Polyqueue ${version}${commit ? ` (${commit})` : ''} · schema version ${schemaVersion} · started `,
             when(started, `${this.clock.since(started)} ago`),
             ` · PostgreSQL ${databaseVersion}, ${size(databaseSize)}`,
           ),
