@@ -3,6 +3,8 @@ package dev.polyqueue.testcontainers;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
+import com.github.dockerjava.api.model.Ports;
+import com.github.dockerjava.api.model.Ports.Binding;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.testcontainers.ReadinessWaitStrategy.ExitedException;
 import java.net.URI;
@@ -38,6 +40,9 @@ import org.testcontainers.utility.MountableFile;
  *
  * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}.
  *
+ * <p>The server requires no keys, so its port is published only on loopback, unless Docker is on another machine or the
+ * test runs in a container. To choose the address, call {@code setPortBindings(List.of("0.0.0.0::9324"))}.
+ *
  * <p>The server keeps no data, and is tuned for short test runs, unless you give it a database, a data directory or a
  * volume. To keep the data across a restart of the container, or for a load test, add
  * {@code withEnv("POLYQUEUE_THROWAWAY", "false")}.
@@ -53,6 +58,8 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     /** The settings that decide where the data goes, in any of the forms that Spring Boot accepts. */
     private static final Pattern STORAGE_SETTING = Pattern.compile(
             "(?i)(polyqueue[._](throwaway|data[._-]?dir|database[._]url)|spring[._]datasource[._]url)=\\S");
+
+    private static final String LOOPBACK = "127.0.0.1";
 
     /** A directory can be read only with the right to execute it. */
     private static final int READABLE_BY_ALL = 0755;
@@ -106,6 +113,23 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     @Override
     protected void configure() {
         withCreateContainerCmdModifier(PolyqueueContainer::throwAwayUnlessStored);
+        withCreateContainerCmdModifier(container -> publishOnLoopbackIfLocal(container.getHostConfig()));
+    }
+
+    /** Testcontainers names another host if Docker is remote, and the gateway if the test runs in a container. */
+    private void publishOnLoopbackIfLocal(HostConfig host) {
+        Ports ports = host.getPortBindings();
+        if (ports != null && List.of("localhost", LOOPBACK).contains(getHost())) {
+            ports.getBindings()
+                    .replaceAll((port, bindings) -> all(bindings)
+                            .map(PolyqueueContainer::onLoopbackByDefault)
+                            .toArray(Binding[]::new));
+        }
+    }
+
+    private static Binding onLoopbackByDefault(Binding binding) {
+        String address = binding.getHostIp();
+        return address == null || address.isEmpty() ? new Binding(LOOPBACK, binding.getHostPortSpec()) : binding;
     }
 
     private static void throwAwayUnlessStored(CreateContainerCmd container) {
