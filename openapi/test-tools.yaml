@@ -90,7 +90,7 @@ paths:
           default: 3s
       - name: allowPending
         in: query
-        description: "Lets `exactly` pass even if messages are unfinished. A message is unfinished if it was received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass if no client in the account has polled for messages by the end of `wait`, as when you test a producer"
+        description: "Lets `exactly` pass even if messages are unfinished. A message is unfinished if it was received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass if no client in the account has polled for messages by the end of `wait`, as when you test a producer, or if a template's function that could cause the event has not run"
         required: false
         schema:
           type: boolean
@@ -300,7 +300,7 @@ paths:
           default: 3s
       - name: allowPending
         in: query
-        description: "Lets `exactly` pass even if messages are unfinished. A message is unfinished if it was received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass if no client in the account has polled for messages by the end of `wait`, as when you test a producer"
+        description: "Lets `exactly` pass even if messages are unfinished. A message is unfinished if it was received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass if no client in the account has polled for messages by the end of `wait`, as when you test a producer, or if a template's function that could cause the request has not run"
         required: false
         schema:
           type: boolean
@@ -558,7 +558,10 @@ paths:
       tags:
       - Faults
       summary: Checks that every fault has hit a request
-      description: "Fails if a fault with `times` has not hit any request since the last reset, even if the fault has expired, because the test then never exercised that failure. Removed faults do not count. Before failing, the check waits until the account is quiet, as `findEvents` does with `exactly`."
+      description: |-
+        Fails if a fault with `times` has not hit any request since the last reset, even if the fault has expired, because the test then never exercised that failure. Removed faults do not count. Before failing, the check waits until the account is quiet, as `findEvents` does with `exactly`.
+
+        Also fails if a consumer has tried to delete a message that `advanceUntilDeadLettered` returned, unless a request to `findEvents` has asked for that `lateDelete` event. Call this at the end of each test.
       operationId: verifyFaults
       parameters:
       - name: account
@@ -571,7 +574,7 @@ paths:
         "204":
           description: Every fault has hit a request
         "409":
-          description: A fault has not hit any request
+          description: "A fault has not hit any request, or a consumer accepted a dead letter too late"
           content:
             application/problem+json:
               schema:
@@ -814,7 +817,7 @@ paths:
       tags:
       - Clock
       summary: Advances the clock until a message is dead-lettered
-      description: "Repeats three steps: waits for a delivery, gives the consumer time to delete or release the message, and advances the clock to the end of the visibility timeout. This also works if the message was sent, received or even dead-lettered before the call, as long as no other message was sent after that."
+      description: "Repeats three steps: waits for a delivery, gives the consumer time to delete or release the message, and advances the clock to the end of the visibility timeout. This also works if the message was sent, received or even dead-lettered before the call, as long as no other message was sent after that. If the consumer deletes the message too late, `verifyFaults` fails."
       operationId: advanceUntilDeadLettered
       parameters:
       - name: account

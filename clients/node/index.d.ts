@@ -112,7 +112,8 @@ export interface Polyqueue {
   /**
    * Waits for the application to finish processing its messages, then checks that no event matches. The default type is
    * the same as for `expect`. Unless you set `allowPending`, the check also fails if messages are still unfinished
-   * after `settle`, or if no consumer polls the account in time.
+   * after `settle`, if no consumer polls the account in time, or if a template's function that could cause the event
+   * has not run.
    */
   expectNone(
     source: Source,
@@ -162,8 +163,9 @@ export interface Polyqueue {
    * The trigger stops when the test ends or you call `reset`. If you attach it outside a test, such as in beforeAll, it
    * lasts until the file's last test ends or you stop it.
    *
-   * The handler can return a result or a promise, or take a callback as its third parameter. Any error it throws or
-   * rejects with fails the batch rather than the test, and appears as the `reason` in 'invokeFailed' events.
+   * The handler can return a promise, or take a callback as its third parameter. As on AWS, any other return value is
+   * ignored. Any error it throws or rejects with fails the batch rather than the test, and appears as the `reason` in
+   * 'invokeFailed' events.
    *
    * @example await polyqueue.trigger('orders', handler, { batchSize: 5 })
    */
@@ -183,7 +185,10 @@ export interface Polyqueue {
   inject(action: string, options: FaultOptions): Promise<Fault>;
   inject(options: FaultOptions): Promise<Fault>;
 
-  /** Fails if a fault has not hit any request. usePolyqueue calls this after each passing test. */
+  /**
+   * Fails if a fault has not hit any request, or if a consumer has deleted the message of `advanceUntilDeadLettered`
+   * too late. usePolyqueue calls this after each passing test.
+   */
   verifyFaults(): Promise<void>;
 
   /** Returns the current time on the account's clock. */
@@ -197,7 +202,8 @@ export interface Polyqueue {
 
   /**
    * Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered. Fails if the
-   * message is deleted or no consumer receives it. The `wait` option applies to each delivery.
+   * message is deleted or no consumer receives it. The `wait` option applies to each delivery. If the consumer deletes
+   * the message too late, the test fails, unless it expects that 'lateDelete' event.
    */
   advanceUntilDeadLettered(
     queue: string,

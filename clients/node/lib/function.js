@@ -117,12 +117,12 @@ class LambdaFunction {
         returned.then(resolve, reject);
       } else if (!calledBack && returned?.batchItemFailures !== undefined) {
         this.#warn(
-          'returned batchItemFailures in a plain object. AWS would ignore that result, and delete the failed' +
-            ' messages. Make the handler async',
+          'returned batchItemFailures in a plain object. Like AWS, Polyqueue ignores that result, and deletes the' +
+            ' failed messages. Make the handler async',
         );
-        resolve(returned);
+        resolve(null);
       } else if (this.#handler.length < CALLBACK_PARAMETERS) {
-        resolve(returned);
+        resolve(null); // Lambda takes a result only from a promise or the callback
       }
     });
   }

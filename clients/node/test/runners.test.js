@@ -144,3 +144,27 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
     assert.equal(status, 0, output);
   });
 });
+
+test('a consumer that accepts a dead letter too late fails the test, unless that is expected', async (t) => {
+  const queues = '[{name: orders, deadLetterQueue: {name: dead, maxReceiveCount: 1}}, {name: dead}]';
+  const file = `
+    const polyqueue = require('polyqueue-test').usePolyqueue({ queues: 'dead.yaml' });
+    const sqs = new (require('@aws-sdk/client-sqs').SQS)(polyqueue.aws);
+    const QueueUrl = polyqueue.queueUrl('orders');
+    async function acceptTooLate() {
+      await sqs.sendMessage({ QueueUrl, MessageBody: '42' });
+      const [{ ReceiptHandle }] = (await sqs.receiveMessage({ QueueUrl })).Messages;
+      await polyqueue.advance('1m');
+      await sqs.receiveMessage({ QueueUrl });
+      await polyqueue.advanceUntilDeadLettered('orders');
+      await sqs.deleteMessage({ QueueUrl, ReceiptHandle });
+    }
+    const { test } = require('node:test');
+    test('unexpected', acceptTooLate);
+    test('expected', () => acceptTooLate().then(() => polyqueue.expect('orders', 'lateDelete')));`;
+  const project = createProject(t, { 'a.js': file, 'dead.yaml': `sqs: {queues: ${queues}}` });
+
+  const { output } = await project.node(['--test-reporter=tap', 'a.js']);
+
+  assert.match(output, /^not ok 1 - unexpected$.*accepted it too late.*^ok 2 - expected$/ms);
+});

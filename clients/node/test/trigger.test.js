@@ -67,6 +67,21 @@ test('the window, filters and partial failures apply, also with a callback', asy
   assert.deepEqual(batches, [2]);
 });
 
+test('partial failures count only in a promise, as on AWS', async (t) => {
+  const { account, send } = setUp(t);
+  function handler({ Records: [{ body, messageId }] }) {
+    const result = { batchItemFailures: [{ itemIdentifier: messageId }] };
+    return body === 'plain' ? result : Promise.resolve(result);
+  }
+  await account.trigger('orders', handler, { batchSize: 1, reportBatchItemFailures: true });
+  await send('plain', 'promised');
+
+  for (const [body, type] of Object.entries({ plain: 'deleted', promised: 'invokeFailed' })) {
+    const [outcome] = await account.expect('orders', 'deleted,invokeFailed', { body });
+    assert.equal(outcome.type, type);
+  }
+});
+
 test('invocations take turns by default', async (t) => {
   const { account, send } = setUp(t);
   const steps = [];

@@ -362,11 +362,12 @@ class Polyqueue:
         Args:
             wait: how long to wait for a consumer to start polling. Defaults to ``POLYQUEUE_TIMEOUT``, or 10 seconds.
             settle: how long to wait for unfinished messages. Defaults to 3 seconds.
-            allow_pending: lets the check pass even if messages are unfinished or nothing polls, as in a producer test.
+            allow_pending: lets the check pass even if messages are unfinished, nothing polls, as in a producer test,
+                or a template's function has not run.
 
         Raises:
-            CheckFailed: if an event matches, messages are still unfinished after ``settle``, or no consumer polls the
-                account in time.
+            CheckFailed: if an event matches, messages are still unfinished after ``settle``, no consumer polls the
+                account in time, or a template's function that could cause the event has not run.
             TypeError: if ``queue``, ``topic``, ``endpoint`` and ``type`` are all None, or a body is not a string.
             ValueError: if the server rejects an argument, such as an unknown event type.
         """
@@ -695,7 +696,10 @@ class Polyqueue:
         return Fault(self, self._call("POST", "faults", fault)["id"])
 
     def verify_faults(self) -> None:
-        """Raises CheckFailed if a fault has not hit any request. The fixture calls this after each passing test."""
+        """Raises CheckFailed if a fault has not hit any request. The fixture calls this after each passing test.
+
+        Also fails if a consumer has deleted the message of :meth:`advance_until_dead_lettered` too late.
+        """
         self._call("POST", "faults/verify")
 
     # The clock
@@ -727,6 +731,8 @@ class Polyqueue:
         processing_time: Duration | None = None,
     ) -> Json:
         """Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered.
+
+        If the consumer deletes the message too late, the test fails, unless it expects that "lateDelete" event.
 
         Args:
             queue: the queue's name.

@@ -217,6 +217,7 @@ class Run:
 ENDED_RUNS: list[Run] = []  # collecting them as garbage would turn their switches off
 RUN = pytest.StashKey[Run]()
 ACCOUNT = pytest.StashKey[Polyqueue]()
+VERIFIED = pytest.StashKey[bool]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -402,17 +403,27 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     if marker is None and (run.mode != "per-test" or "polyqueue_session" in request.fixturenames):
         account = request.node.stash[ACCOUNT] = run.session_account()
         yield account
-        warnings = account.warnings()
-        account.reset()
+        try:
+            warnings = _end_test(request.node, account)
+        finally:
+            account.reset()
     else:
         account = run.create_account(*marker.args, **marker.kwargs) if marker else run.create_account()
         request.node.stash[ACCOUNT] = account
         with pointing_at(account), account:
             yield account
-            warnings = account.warnings()
+            warnings = _end_test(request.node, account)
     # Last, because pytest's filters can turn a warning into an error
     for warning in run.take_template_warnings() + warnings:
         request.node.warn(PolyqueueWarning(warning))
+
+
+def _end_test(item: pytest.Item, account: Polyqueue) -> list[str]:
+    """Returns the warnings. Verifies a passed test again, because a consumer may have finished in a teardown."""
+    __tracebackhide__ = True
+    if item.stash.get(VERIFIED, False):
+        account.verify_faults()
+    return account.warnings()
 
 
 @pytest.fixture(autouse=True)
@@ -428,11 +439,13 @@ def _polyqueue_first(request: pytest.FixtureRequest) -> Iterator[None]:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
-    """Fails a test whose fault hit no request, because such a test proves nothing."""
+    """Fails a test that proves nothing: a fault hit no request, or a consumer accepted a dead letter too late."""
     __tracebackhide__ = True
+    item.stash[VERIFIED] = False  # a plugin may run a test again
     yield
     if ACCOUNT in item.stash:
         item.stash[ACCOUNT].verify_faults()
+        item.stash[VERIFIED] = True
 
 
 @pytest.hookimpl(wrapper=True)

@@ -323,3 +323,37 @@ def test_a_forked_worker_does_not_hold_the_lease_of_a_killed_run(project, server
         await_stop(server_log)
     finally:
         os.killpg(run.pid, signal.SIGKILL)
+
+
+def test_a_slow_consumer_that_accepts_a_dead_letter_fails_the_test_unless_that_is_expected(project):
+    queues = "[{name: orders, deadLetterQueue: {name: dead, maxReceiveCount: 1}}, {name: dead}]"
+    project.makefile(".yaml", queues=f"sqs: {{queues: {queues}}}")
+    project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
+    project.makepyfile("""
+        import boto3, concurrent.futures, pytest
+
+        @pytest.fixture
+        def finish(polyqueue):
+            sqs, url = boto3.client("sqs"), polyqueue.queue_url("orders")
+            sqs.send_message(QueueUrl=url, MessageBody="42")
+            handle = sqs.receive_message(QueueUrl=url)["Messages"][0]["ReceiptHandle"]
+            with concurrent.futures.ThreadPoolExecutor() as pool:
+                dead = pool.submit(polyqueue.advance_until_dead_lettered, "orders", processing_time=0, wait=60)
+                while not dead.done():
+                    sqs.receive_message(QueueUrl=url)
+            dead.result()
+            return lambda: sqs.delete_message(QueueUrl=url, ReceiptHandle=handle)
+
+        def test_in_the_test(polyqueue, finish): finish()
+        def test_in_a_teardown(polyqueue, finish, request): request.addfinalizer(finish)
+        def test_never(polyqueue, finish): assert len(polyqueue.events("orders", "sent")) == 1
+
+        def test_expected(polyqueue, finish):
+            finish()
+            polyqueue.expect("orders", "lateDelete")
+        """)
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(passed=3, failed=1, errors=1)
+    result.stdout.fnmatch_lines(["*ERROR at teardown of test_in_a_teardown*", "*too late*", "*_ test_in_the_test _*"])

@@ -100,27 +100,30 @@ class InactiveFunctionsIT {
                 "!Sub '[\"${Invoices}\"]'",
                 "!Ref Billed"
             })
-    void aCheckForNoneWarnsOfAFunctionWithoutAHandler(String variable) {
+    void aCheckForNoneFailsForAFunctionWithoutAHandler(String variable) {
         load(variable, true);
         tools.send("Orders", "an order");
 
-        assertThat(warningsAfter(NO_INVOICE))
-                .singleElement()
-                .asString()
-                .contains("passed, but", "Billing has no handler", "waiting in Orders", "variable OUT");
+        assertThat(failureOf(NO_INVOICE))
+                .contains(
+                        "Cannot confirm",
+                        "allowPending",
+                        "Billing has no handler",
+                        "waiting in Orders",
+                        "variable OUT");
     }
 
     @Test
-    void aCheckForNoneWarnsOfADisabledTriggerEvenIfTheFunctionHasAHandler() {
+    void aCheckForNoneFailsForADisabledTriggerEvenIfTheFunctionHasAHandler() {
         load("!Ref Invoices", false);
         attach("Billing");
         tools.send("Orders", "an order");
 
-        assertThat(warningsAfter(NO_INVOICE)).singleElement().asString().contains("Billing has a disabled trigger");
+        assertThat(failureOf(NO_INVOICE)).contains("Billing has a disabled trigger");
     }
 
     @Test
-    void aTopicCheckWarnsOfASubscribedFunctionThatMissedAMessage() {
+    void aTopicCheckFailsForASubscribedFunctionThatMissedAMessage() {
         load("!Ref Billed", true);
         try (SnsClient sns = Sns.client(TestServer.shared().url(), tools.number, "any", "us-east-1")) {
             sns.publish(message -> message.topicArn("arn:aws:sns:us-east-1:" + tools.number + ":Refunds")
@@ -128,20 +131,16 @@ class InactiveFunctionsIT {
         }
         ok(tools.get("events?topic=Refunds&type=skipped&wait=60s"));
 
-        assertThat(warningsAfter("events?topic=Billed&type=published&exactly=0"))
-                .singleElement()
-                .asString()
+        assertThat(failureOf("events?topic=Billed&type=published&exactly=0"))
                 .contains("Billing has no handler", "missed a message from Refunds");
     }
 
     @Test
-    void aCheckForNoRequestWarnsToo() {
+    void aCheckForNoRequestFailsToo() {
         load("!Ref Invoices", true);
         tools.send("Orders", "an order");
 
-        assertThat(warningsAfter("requests?queue=Invoices&action=SendMessage&exactly=0"))
-                .singleElement()
-                .asString()
+        assertThat(failureOf("requests?queue=Invoices&action=SendMessage&exactly=0"))
                 .contains("Billing has no handler");
     }
 
@@ -168,7 +167,7 @@ class InactiveFunctionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"Billing", "Orders"})
-    void thereIsNoWarningIfAHandlerHasRun(String attachedTo) {
+    void aCheckForNonePassesIfAHandlerHasRun(String attachedTo) {
         load("!Ref Invoices", true);
         attach(attachedTo);
         tools.send("Orders", "an order");
@@ -178,7 +177,7 @@ class InactiveFunctionsIT {
     }
 
     @Test
-    void thereIsNoWarningIfNoMessageWaitsOrTheTestHasReceivedIt() {
+    void aCheckForNonePassesIfNoMessageWaitsOrTheTestHasReceivedIt() {
         load("!Ref Invoices", true);
         assertThat(warningsAfter(NO_INVOICE)).isEmpty();
 
@@ -191,7 +190,7 @@ class InactiveFunctionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"!Ref InvoicesArchive", "!Ref Refunds", "'https://sqs.us-east-1.amazonaws.com/1/Invoices'"})
-    void thereIsNoWarningIfTheFunctionSendsElsewhere(String variable) {
+    void aCheckForNonePassesIfTheFunctionSendsElsewhere(String variable) {
         load(variable, true);
         tools.send("Orders", "an order");
 
@@ -199,7 +198,7 @@ class InactiveFunctionsIT {
     }
 
     @Test
-    void thereIsNoWarningIfTheFunctionIsOnlyNamedLikeItsQueue() {
+    void aCheckForNonePassesIfTheFunctionIsOnlyNamedLikeItsQueue() {
         load("Orders", true);
         tools.send("Orders", "an order");
 
@@ -210,24 +209,21 @@ class InactiveFunctionsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {"!Ref Orders", "!Ref Payments", "!GetAtt Payments.QueueName", "!Ref CheckedOut", "!Ref Tips"})
-    void aCheckForNoneWarnsOfAFunctionAnywhereEarlierInTheChain(String variable) {
+    void aCheckForNoneFailsForAFunctionAnywhereEarlierInTheChain(String variable) {
         startChain(variable, "Payment", "Billing");
 
-        assertThat(warningsAfter(NO_INVOICE))
-                .singleElement()
-                .asString()
-                .contains("Checkout has no handler", "waiting in Carts", "variable NEXT");
+        assertThat(failureOf(NO_INVOICE)).contains("Checkout has no handler", "waiting in Carts", "variable NEXT");
     }
 
     @Test
     void aChainWithoutAnyHandlerNamesOnlyTheFunctionThatHasAMessage() {
         startChain("!Ref Payments");
 
-        assertThat(warningsAfter(NO_INVOICE)).singleElement().asString().contains("Checkout has no handler");
+        assertThat(failureOf(NO_INVOICE)).contains("Checkout has no handler").containsOnlyOnce("has no handler");
     }
 
     @Test
-    void thereIsNoWarningIfTheChainHasRunAsFarAsItsMessageGot() {
+    void aCheckForNonePassesIfTheChainHasRunAsFarAsItsMessageGot() {
         startChain("!Ref Payments", "Checkout");
         ok(tools.get("events?queue=Carts&type=deleted&wait=60s"));
 
@@ -235,7 +231,7 @@ class InactiveFunctionsIT {
     }
 
     @Test
-    void thereIsNoWarningIfTheFunctionOnlySharesItsServiceNameWithTheChain() {
+    void aCheckForNonePassesIfTheFunctionOnlySharesItsServiceNameWithTheChain() {
         startChain("!Ref InvoicesArchive", "Payment", "Billing");
 
         assertThat(warningsAfter(NO_INVOICE)).isEmpty();
@@ -247,7 +243,7 @@ class InactiveFunctionsIT {
         load(TEMPLATE.formatted(variable, true) + REDRIVES);
         tools.send("Orders", "an order");
 
-        assertThat(warningsAfter(NO_INVOICE)).singleElement().asString().contains("Billing has no handler");
+        assertThat(failureOf(NO_INVOICE)).contains("Billing has no handler");
     }
 
     @Test
@@ -259,14 +255,11 @@ class InactiveFunctionsIT {
     }
 
     @Test
-    void aCheckForNoDeadLetterWarnsOfTheSourcesOwnFunction() {
+    void aCheckForNoDeadLetterFailsForTheSourcesOwnFunction() {
         load(TEMPLATE.formatted("none", true).replace("Orders.Arn", "Drafts.Arn") + REDRIVES);
         tools.send("Drafts", "a draft");
 
-        assertThat(warningsAfter(NO_INVOICE))
-                .singleElement()
-                .asString()
-                .contains("Billing has no handler", "dead letter");
+        assertThat(failureOf(NO_INVOICE)).contains("Billing has no handler", "dead letter");
     }
 
     private void startChain(String variable, String... attached) {
@@ -296,6 +289,16 @@ class InactiveFunctionsIT {
 
     private void attach(String name) {
         ok(tools.post("queues/" + name + "/triggers", "{\"endpoint\":\"" + handler.url() + "\"}"));
+    }
+
+    /** Also shows that the check passes with {@code allowPending}, and then warns of the function. */
+    private String failureOf(String check) {
+        String text = Replies.failure(tools.get(check), 409, "InactiveFunction");
+        assertThat(warningsAfter(check + "&allowPending=true"))
+                .singleElement()
+                .satisfies(warning ->
+                        assertThat(text).contains(warning.split("passed, but a function has not run. ", 2)[1]));
+        return text;
     }
 
     private List<String> warningsAfter(String check) {

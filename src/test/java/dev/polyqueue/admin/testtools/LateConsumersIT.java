@@ -263,6 +263,47 @@ class LateConsumersIT {
 
     @ParameterizedTest
     @EnumSource
+    void aTestFailsIfTheConsumerAcceptsItsDeadLetterUnlessItExpectsThat(Service service) {
+        tools.post("clock/freeze", "");
+        String handle = deadLetter(service, "slow");
+        advanceUntilDeadLettered(service);
+        assertThat(tools.post("faults/verify", "").status()).isEqualTo(204);
+
+        delete(service, handle);
+        tools.get("events"); // a list of everything expects nothing
+
+        assertThat(failure(tools.post("faults/verify", ""), 409, "LateDelete"))
+                .contains("slow", "too late", "after 9 s", "processingTime", "expect a lateDelete event");
+        assertThat(tools.get("events?type=lateDelete&atLeast=1&queue=" + service.queue)
+                        .status())
+                .isEqualTo(200);
+        assertThat(tools.post("faults/verify", "").status()).isEqualTo(204);
+    }
+
+    @Test
+    void aLateDeleteOfAnotherMessageOrBeforeAResetFailsNoTest() {
+        tools.post("clock/freeze", "");
+        delete(Service.SQS, deadLetter(Service.SQS, "earlier test"));
+        advanceUntilDeadLettered(Service.SQS);
+        tools.post("reset?wait=0s", "");
+
+        tools.post("clock/freeze", "");
+        deadLetter(Service.SQS, "poison");
+        advanceUntilDeadLettered(Service.SQS);
+        delete(Service.SQS, deadLetter(Service.SQS, "slow"));
+
+        assertThat(late(Service.SQS)).hasSize(1);
+        assertThat(tools.post("faults/verify", "").status()).isEqualTo(204);
+    }
+
+    private void advanceUntilDeadLettered(Service service) {
+        assertThat(tools.post("clock/advance-until-dead-lettered", "{\"queue\":\"" + service.queue + "\"}")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void theConsoleTellsASlowConsumersDeadLetterFromAPoisonMessage(Service service) {
         tools.post("clock/freeze", "");
         deadLetter(service, "poison");

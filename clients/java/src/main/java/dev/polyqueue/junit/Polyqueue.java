@@ -284,7 +284,7 @@ public final class Polyqueue {
     /**
      * Waits for the application to finish processing its messages, then checks that no event matches. Unless you set
      * {@link Events#allowPending}, the check also fails if messages are still unfinished after {@link Events#settle},
-     * or if no consumer polls the account in time.
+     * if no consumer polls the account in time, or if a template's function that could cause the event has not run.
      */
     public void expectNone(Events events) {
         refuse("expectNone", events.parameters(), "atLeast", "exactly");
@@ -413,7 +413,8 @@ public final class Polyqueue {
 
     /**
      * Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered. After each
-     * delivery, the consumer has 1.5 seconds of real time to delete the message.
+     * delivery, the consumer has 1.5 seconds of real time to delete the message. If it does so later, the test fails,
+     * unless it expects that {@link Events#lateDelete} event.
      *
      * @throws AssertionError if the message is deleted, no consumer receives it, or the queue has no dead-letter queue
      */
@@ -524,7 +525,7 @@ public final class Polyqueue {
         tools.send("DELETE", "clock", Map.of(), Map.of());
     }
 
-    /** @throws AssertionError if a fault has hit no request */
+    /** @throws AssertionError if a fault has hit no request, or a consumer has accepted a dead letter too late */
     void verifyFaults() {
         tools.post("faults/verify", Map.of());
     }

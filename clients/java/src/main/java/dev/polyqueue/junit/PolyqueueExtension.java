@@ -119,6 +119,16 @@ final class PolyqueueExtension
         if (use == null) {
             return;
         }
+        try {
+            if (context.getExecutionException().isEmpty()) { // a consumer may have finished in an @AfterEach method
+                use.account.polyqueue().verifyFaults();
+            }
+        } finally {
+            endTest(context, use);
+        }
+    }
+
+    private static void endTest(ExtensionContext context, Use use) {
         String test = context.getRequiredTestClass().getSimpleName() + "."
                 + context.getRequiredTestMethod().getName();
         for (String warning : use.account.polyqueue().warnings()) {
@@ -277,13 +287,18 @@ final class PolyqueueExtension
                 .toList();
     }
 
-    /** The contexts of the enclosing test classes, innermost first. */
+    /**
+     * The contexts of the enclosing test classes, innermost first. Leaves out the invocations of a
+     * {@code @ParameterizedClass}, which repeat their parent's class.
+     */
     private static List<ExtensionContext> classContexts(ExtensionContext context) {
         List<ExtensionContext> contexts = new ArrayList<>();
         for (ExtensionContext each = context;
                 each != null;
                 each = each.getParent().orElse(null)) {
-            if (each.getTestClass().isPresent() && each.getTestMethod().isEmpty()) {
+            if (each.getTestClass().isPresent()
+                    && each.getTestMethod().isEmpty()
+                    && !each.getTestClass().equals(each.getParent().flatMap(ExtensionContext::getTestClass))) {
                 contexts.add(each);
             }
         }

@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.check;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
@@ -14,7 +13,6 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,13 +35,7 @@ class DeadLetterClock {
     private final AccountTime time;
     private final MessageDescriber describer;
     private final DatabaseBulkhead database;
-
-    /** The numbers of the events that earlier calls have returned, so that each dead letter satisfies only one call. */
-    private final Set<Long> returned = Collections.newSetFromMap(Caffeine.newBuilder()
-            .executor(Runnable::run)
-            .maximumSize(10_000)
-            .<Long, Boolean>build()
-            .asMap());
+    private final DeadLetterVerifier verifier;
 
     DeadLetterClock(
             History history,
@@ -53,7 +45,8 @@ class DeadLetterClock {
             ClockRegistry clocks,
             AccountTime time,
             MessageDescriber describer,
-            DatabaseBulkhead database) {
+            DatabaseBulkhead database,
+            DeadLetterVerifier verifier) {
         this.history = history;
         this.finder = finder;
         this.mappingInspector = mappingInspector;
@@ -62,6 +55,7 @@ class DeadLetterClock {
         this.time = time;
         this.describer = describer;
         this.database = database;
+        this.verifier = verifier;
     }
 
     /**
@@ -159,11 +153,11 @@ class DeadLetterClock {
             return copies.stream().filter(MessageCopy::isPending);
         }
 
+        /** Each dead letter satisfies only one call. */
         private Optional<MessageCopy> deadLetter() {
             return copies.stream()
                     .filter(copy -> copy.last().type() == EventType.DEAD_LETTERED)
-                    .filter(copy -> copy.last().number() > goneBefore
-                            && !returned.contains(copy.last().number()))
+                    .filter(copy -> copy.last().number() > goneBefore && !verifier.wasReturned(copy.last()))
                     .findFirst();
         }
 
@@ -189,7 +183,7 @@ class DeadLetterClock {
                 boolean inTime = awaitDelivery();
                 Optional<MessageCopy> dead = deadLetter();
                 if (dead.isPresent()) {
-                    returned.add(dead.get().last().number());
+                    verifier.markReturned(dead.get().last());
                     return dead.get();
                 }
                 if (!inTime || areAllGone() || deadline.hasPassed()) {

@@ -71,7 +71,7 @@ class DeadLetterClockController {
      * Advances the clock until a message is dead-lettered. Repeats three steps: waits for a delivery, gives the
      * consumer time to delete or release the message, and advances the clock to the end of the visibility timeout.
      * This also works if the message was sent, received or even dead-lettered before the call, as long as no other
-     * message was sent after that.
+     * message was sent after that. If the consumer deletes the message too late, {@code verifyFaults} fails.
      */
     @PostMapping("/advance-until-dead-lettered")
     @ApiResponse(

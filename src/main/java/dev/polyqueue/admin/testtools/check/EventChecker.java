@@ -174,9 +174,9 @@ class EventChecker {
             }
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
             if (expected.isNone()) {
+                inactiveFunctions.refuseOrWarn(accounts, filter.sources(), claim, expected);
                 String account = Collections.min(accounts); // any will do, because they are listed and reset together
                 explanation.warnings(cursor.all()).forEach(warning -> warnings.add(account, warning));
-                inactiveFunctions.warn(accounts, filter.sources(), claim, expected.deadline());
             }
             if (expected.isExact() && filter.selectsDeliveries()) {
                 explanation.keptOutByFilters(cursor.all()).forEach(unmatched::markIntended);

@@ -44,6 +44,7 @@ class EventsController {
     private final SourceFinder finder;
     private final SourceNameResolver names;
     private final IdleWarningTracker idleWarnings;
+    private final DeadLetterVerifier deadLetters;
     private final WorkerPool pool;
     private final DatabaseBulkhead database;
 
@@ -53,6 +54,7 @@ class EventsController {
             SourceFinder finder,
             SourceNameResolver names,
             IdleWarningTracker idleWarnings,
+            DeadLetterVerifier deadLetters,
             WorkerPool testToolsPool,
             DatabaseBulkhead database) {
         this.history = history;
@@ -60,6 +62,7 @@ class EventsController {
         this.finder = finder;
         this.names = names;
         this.idleWarnings = idleWarnings;
+        this.deadLetters = deadLetters;
         this.pool = testToolsPool;
         this.database = database;
     }
@@ -97,7 +100,8 @@ class EventsController {
      * @param allowPending lets {@code exactly} pass even if messages are unfinished. A message is unfinished if it was
      *     received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer
      *     group that has been polled or has a trigger. Also lets {@code exactly=0} pass if no client in the account
-     *     has polled for messages by the end of {@code wait}, as when you test a producer
+     *     has polled for messages by the end of {@code wait}, as when you test a producer, or if a template's function
+     *     that could cause the event has not run
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ApiResponse(
@@ -134,6 +138,7 @@ class EventsController {
                     database.query(expected.deadline(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
             EventChecker.Found found = checker.check(accounts.names(), after, filter, expected);
             idleWarnings.checked(filter, found.events());
+            deadLetters.checked(filter, found.events());
             return new EventList(found, event -> EventView.of(event, names), pool);
         };
     }

@@ -46,9 +46,16 @@ class FaultsController {
     private final History history;
     private final FaultChecker checker;
     private final SourceFinder finder;
+    private final DeadLetterVerifier deadLetters;
 
     FaultsController(
-            FaultRegistry faults, ApiRegistry apis, History history, FaultChecker checker, SourceFinder finder) {
+            FaultRegistry faults,
+            ApiRegistry apis,
+            History history,
+            FaultChecker checker,
+            SourceFinder finder,
+            DeadLetterVerifier deadLetters) {
+        this.deadLetters = deadLetters;
         this.finder = finder;
         this.checker = checker;
         this.history = history;
@@ -147,13 +154,16 @@ class FaultsController {
      * last reset, even if the fault has expired, because the test then never exercised that failure. Removed faults do
      * not count. Before failing, the check waits until the account is quiet, as {@code findEvents} does with
      * {@code exactly}.
+     *
+     * <p>Also fails if a consumer has tried to delete a message that {@code advanceUntilDeadLettered} returned, unless
+     * a request to {@code findEvents} has asked for that {@code lateDelete} event. Call this at the end of each test.
      */
     @PostMapping("/verify")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @ApiResponse(responseCode = "204", description = "Every fault has hit a request", content = @Content)
     @ApiResponse(
             responseCode = "409",
-            description = "A fault has not hit any request",
+            description = "A fault has not hit any request, or a consumer accepted a dead letter too late",
             content =
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
@@ -161,6 +171,7 @@ class FaultsController {
     Callable<Void> verifyFaults(TestAccounts accounts) {
         return () -> {
             checker.verify(accounts.names());
+            deadLetters.verify(accounts.names());
             return null;
         };
     }

@@ -99,10 +99,17 @@ final class InactiveFunctionDetector {
     /** The names and addresses that lead to a function or to the check, and the function's variables. */
     private record Step(Set<String> destinations, Map<String, String> environment) {}
 
-    /** Warns that a check for none, which has passed with this claim, says nothing about such functions. */
-    void warn(Set<String> accounts, SourceFilter checked, String claim, Deadline wait) {
+    /**
+     * Fails a check for none that would pass with this claim, because it says nothing about such functions. The caller
+     * adds their {@linkplain #describe descriptions} to the failure. A check that allows pending work only warns.
+     */
+    void refuseOrWarn(Set<String> accounts, SourceFilter checked, String claim, ExpectedCount expected) {
+        List<String> sentences = describe(accounts, checked, expected.deadline());
+        if (!sentences.isEmpty() && !expected.allowsPending()) {
+            Objection.inactiveFunction().refuse(accounts, claim);
+        }
         String account = Collections.min(accounts); // any will do, because they are listed and reset together
-        for (String sentence : describe(accounts, checked, wait)) {
+        for (String sentence : sentences) {
             warnings.add(account, "The check that " + claim + " passed, but a function has not run. " + sentence);
         }
     }

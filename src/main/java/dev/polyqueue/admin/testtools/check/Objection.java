@@ -55,6 +55,13 @@ record Objection(String code, String reason) {
                         + OPTION);
     }
 
+    static Objection inactiveFunction() {
+        return new Objection(
+                "InactiveFunction",
+                "a function has not run. Attach its handler and enable its trigger. If the test is meant to leave it"
+                        + " out, " + OPTION);
+    }
+
     static Objection unsteady() {
         return new Objection(
                 "UnfinishedWork",

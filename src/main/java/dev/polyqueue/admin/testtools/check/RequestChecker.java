@@ -192,7 +192,7 @@ class RequestChecker {
         }
         objection.ifPresent(reason -> reason.refuse(accounts, claim));
         if (expected.isNone()) {
-            inactiveFunctions.warn(accounts, filter.source(), claim, expected.deadline());
+            inactiveFunctions.refuseOrWarn(accounts, filter.source(), claim, expected);
         }
         return new Selection(selected, all.cursor(), all.incomplete());
     }

@@ -67,7 +67,8 @@ class RequestsController {
      * @param allowPending lets {@code exactly} pass even if messages are unfinished. A message is unfinished if it was
      *     received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer
      *     group that has been polled or has a trigger. Also lets {@code exactly=0} pass if no client in the account
-     *     has polled for messages by the end of {@code wait}, as when you test a producer
+     *     has polled for messages by the end of {@code wait}, as when you test a producer, or if a template's function
+     *     that could cause the request has not run
      */
     @GetMapping
     @ApiResponse(
