@@ -135,11 +135,10 @@ expect_output() {
   done < "$copy/output.txt"
 }
 
-# The warning about Java 17 concerns the machine, and not the example
 expect_no_warning() {
-  local expected=(-e 'Polyqueue warning: On Java 17') warnings
-  [[ ! -f $copy/output.txt ]] || expected+=(-f "$copy/output.txt")
-  warnings=$(grep -aE 'Polyqueue( w|W)arning' "$log" | grep -avF "${expected[@]}" || true)
+  local expected=/dev/null warnings
+  [[ ! -f $copy/output.txt ]] || expected=$copy/output.txt
+  warnings=$(grep -aE 'Polyqueue( w|W)arning' "$log" | grep -avFf "$expected" || true)
   [[ -z $warnings ]] || fail "$example printed a warning:"$'\n'"$warnings"
 }
 

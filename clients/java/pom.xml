@@ -39,6 +39,7 @@
   <properties>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
+    <aws.sdk.v1.version>1.12.780</aws.sdk.v1.version>
     <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
     <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
@@ -97,6 +98,12 @@
       <groupId>io.awspring.cloud</groupId>
       <artifactId>spring-cloud-aws-starter-sns</artifactId>
       <version>${spring-cloud-aws.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.amazonaws</groupId>
+      <artifactId>aws-java-sdk-core</artifactId>
+      <version>${aws.sdk.v1.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -16,8 +16,14 @@ const PRELOAD_FILE = require.resolve('./preload');
 
 const SERVICES = [
   {
-    hosts:
-      /(^|\.)(sqs|sns|queue|lambda)(-fips)?\.(.+\.)?((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)|api\.aws)\.?$/i,
+    // Each partition has two domains. A storage bucket may be named like a service
+    hosts: new RegExp(
+      String.raw`(^|\.)(sqs|sns|queue|lambda)(-fips)?\.((?!s3)[^.]+\.)?(vpce\.)?` +
+        String.raw`((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)` +
+        String.raw`|api\.aws(\.ic\.gov|\.hci\.ic\.gov|\.scloud)?` +
+        String.raw`|(c2s|csp\.hci)\.ic\.gov|sc2s\.sgov\.gov|(cloud|api\.cloud-aws)\.adc-e\.uk)\.?$`,
+      'i',
+    ),
     fix: "Load the application after calling usePolyqueue, and configure it with the test's queue URLs",
   },
   {

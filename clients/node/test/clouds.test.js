@@ -1,4 +1,4 @@
-// No test reaches OCI Queue or MNS, and the vendors' other services are left alone.
+// No test reaches a real queue, and the vendors' other services are left alone.
 const assert = require('node:assert/strict');
 const { generateKeyPairSync } = require('node:crypto');
 const { readFileSync } = require('node:fs');

@@ -6,7 +6,6 @@ import contextlib
 import functools
 import gc
 import os
-import re
 import sys
 import tempfile
 import urllib.parse
@@ -17,7 +16,7 @@ from typing import Any
 import pytest
 
 from .client import Polyqueue, endpoint_variables
-from .hosts import refusing_queue_hosts
+from .hosts import AWS_HOSTS, refusing_queue_hosts
 from .variables import BEARER_TOKEN, OVERRIDING, assign
 
 DUMMY_KEYS = {
@@ -31,7 +30,6 @@ DUMMY_KEYS = {
 CHILD_PATH = str(Path(__file__).with_name("child"))
 # Port 1 is closed. The path is a hint for whoever reads the SDK's error, which quotes the URL
 DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
-AWS_ENDPOINT = re.compile(r".*\.((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)|api\.aws)/?")
 
 
 @contextlib.contextmanager
@@ -51,7 +49,7 @@ def using_keys(account: Polyqueue) -> contextlib.AbstractContextManager[None]:
 
 
 def dummy_keys() -> contextlib.AbstractContextManager[None]:
-    """Replaces the developer's credentials with dummy keys, and refuses the real hosts of OCI Queue and MNS."""
+    """Replaces the developer's credentials with dummy keys, and refuses the real queue services' hosts."""
     return _credentials(DUMMY_KEYS | {"AWS_CONFIG_FILE": _config_file(_configured_region())})
 
 
@@ -171,5 +169,9 @@ def clients_without_account() -> set[Any]:
         if issubclass(type(candidate), botocore.BaseClient)
         and hasattr(candidate, "meta")  # another thread may still be creating it
         and candidate.meta.service_model.service_name in ("sqs", "sns")
-        and (candidate.meta.endpoint_url == DEAD_ENDPOINT or AWS_ENDPOINT.fullmatch(candidate.meta.endpoint_url))
+        and _is_without_account(candidate.meta.endpoint_url)
     }
+
+
+def _is_without_account(endpoint: str) -> bool:
+    return endpoint == DEAD_ENDPOINT or bool(AWS_HOSTS.search(urllib.parse.urlsplit(endpoint).hostname or ""))

@@ -1,4 +1,4 @@
-"""Refuses requests to OCI Queue and MNS, whose SDKs take no endpoint from the environment.
+"""Refuses requests to the clouds' queue services, which stops the clients that variables cannot redirect.
 
 Child processes run this file by itself, so it imports nothing from this package.
 """
@@ -10,7 +10,16 @@ import http.client
 import re
 import socket
 
+# Each partition has two domains. A storage bucket may be named like a service
+AWS_HOSTS = re.compile(
+    r"(^|\.)(sqs|sns|queue|lambda)(-fips)?\.((?!s3)[^.]+\.)?(vpce\.)?"
+    r"((amazonaws|api\.amazonwebservices)\.(com|com\.cn|eu)"
+    r"|api\.aws(\.ic\.gov|\.hci\.ic\.gov|\.scloud)?"
+    r"|(c2s|csp\.hci)\.ic\.gov|sc2s\.sgov\.gov|(cloud|api\.cloud-aws)\.adc-e\.uk)\.?$",
+    re.IGNORECASE,
+)
 SERVICES = (
+    (AWS_HOSTS, "Configure the application's AWS clients with polyqueue.endpoint and the test's queue URLs"),
     (
         # Each realm has its own domain
         re.compile(r"(^|\.)messaging\.[a-z-]+-\d+\.(ds\.)?oci\.", re.IGNORECASE),
@@ -61,7 +70,8 @@ def _host_of_address(_, address):
 
 def _host_of_request(connection, data):
     proxied = isinstance(data, bytes) and PROXY_REQUEST.match(data)
-    return proxied[1] if proxied else connection.host
+    # A test without Polyqueue may have left a tunnel open
+    return proxied[1] if proxied else getattr(connection, "_tunnel_host", None) or connection.host
 
 
 def _check(host):

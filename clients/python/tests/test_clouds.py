@@ -1,4 +1,4 @@
-"""No test reaches OCI Queue or MNS, and the vendors' other services are left alone.
+"""No test reaches a real queue, and the vendors' other services are left alone.
 
 The tests of the hosts use what the vendors' SDKs are built on: requests for Oracle's, http.client for the MNS SDK, and
 requests and asyncio for Alibaba's generated ones.
@@ -114,6 +114,27 @@ def test_other_services_and_tests_without_polyqueue_are_left_alone(project, prox
     hosts = ALLOWED + REFUSED[:1]
     assert lookups(project) == [host for host in hosts for _ in range(3)]
     assert proxy == [target for host in hosts for target in (f"{host}:443", f"http://{host}/queues")]
+
+
+def test_an_application_with_its_own_aws_keys_is_refused_except_in_a_test_without_polyqueue(project, proxy):
+    project.makepyfile("""
+        import application, boto3, botocore.config, pytest
+
+        def purge(error):
+            config = botocore.config.Config(retries={"total_max_attempts": 1}, proxies={})
+            url = "https://sqs.us-east-1.amazonaws.com"
+            keys = {"aws_access_key_id": "AKIADEVELOPER", "aws_secret_access_key": "secret"}
+            with pytest.raises(Exception, match=error):
+                boto3.client("sqs", "us-east-1", endpoint_url=url, config=config, **keys).purge_queue(QueueUrl="orders")
+
+        def test_before(polyqueue): purge("blocked a request to sqs.us-east-1.amazonaws.com")
+        def test_without(): purge("Could not connect")
+        def test_after(polyqueue): purge("blocked a request to sqs.us-east-1.amazonaws.com")
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+    assert lookups(project) == ["sqs.us-east-1.amazonaws.com"]
 
 
 def test_the_guard_adds_no_audit_hook_which_would_slow_down_every_test():

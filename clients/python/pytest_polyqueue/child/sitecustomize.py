@@ -1,4 +1,4 @@
-"""Refuses the real hosts of OCI Queue and MNS in a test's child processes, which find this file on PYTHONPATH."""
+"""Refuses the real queue services' hosts in a test's child processes, which find this file on PYTHONPATH."""
 
 import importlib.machinery
 import importlib.util

@@ -3,6 +3,7 @@ package dev.polyqueue.clients;
 import static dev.polyqueue.junit.Events.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.launcher.EngineFilter.includeEngines;
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
@@ -16,6 +17,12 @@ import com.aliyun.teaopenapi.models.OpenApiRequest;
 import com.aliyun.teaopenapi.models.Params;
 import com.aliyun.teautil.models.RuntimeOptions;
 import com.aliyuncs.auth.DefaultCredentialsProvider;
+import com.amazonaws.ClientConfiguration;
+import com.amazonaws.auth.AWSStaticCredentialsProvider;
+import com.amazonaws.auth.BasicAWSCredentials;
+import com.amazonaws.client.builder.AwsClientBuilder.EndpointConfiguration;
+import com.amazonaws.services.sqs.AmazonSQS;
+import com.amazonaws.services.sqs.AmazonSQSClientBuilder;
 import com.oracle.bmc.auth.AuthenticationDetailsProvider;
 import com.oracle.bmc.auth.ConfigFileAuthenticationDetailsProvider;
 import com.oracle.bmc.http.client.ProxyConfiguration;
@@ -59,6 +66,14 @@ import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.core.env.Environment;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sqs.SqsAsyncClient;
+import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * Applications with the clouds' endpoints and a developer's credentials, for {@link CloudsIT}. They run in a JVM of
@@ -71,18 +86,26 @@ final class CloudSample {
     static final String OCI_CELL = "cell-1.queue." + OCI_ADMIN;
     static final String MNS = "1234567890.mns.cn-hangzhou.aliyuncs.com";
     static final String MNS_MANAGEMENT = "mns-open.cn-hangzhou.aliyuncs.com";
-    static final List<String> HOSTS = List.of(OCI_ADMIN, OCI_CELL, MNS, MNS_MANAGEMENT);
+    static final String SQS = "sqs.us-east-1.amazonaws.com";
+    static final String SNS = "sns.us-iso-east-1.c2s.ic.gov";
+    static final String LAMBDA = "lambda.cn-north-1.amazonaws.com.cn";
+    static final List<String> HOSTS = List.of(OCI_ADMIN, OCI_CELL, MNS, MNS_MANAGEMENT, SQS, SNS, LAMBDA);
 
     private CloudSample() {}
 
     public static void main(String[] args) {
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         var classes = Stream.of(args).map(name -> selectClass(CloudSample.class.getName() + "$" + name));
-        var jupiter = request().filters(includeEngines("junit-jupiter"));
+        var jupiter = request()
+                .filters(includeEngines("junit-jupiter"))
+                .configurationParameter("junit.jupiter.execution.parallel.enabled", "false");
         SampleFilter.launcherForSamples()
                 .execute(jupiter.selectors(classes.toList()).build(), results);
         results.getSummary().printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
         System.out.println("passed: " + results.getSummary().getTestsSucceededCount());
+        if (List.of(args).contains(AwsWithoutPolyqueue.class.getSimpleName())) {
+            System.out.println("afterwards: " + catchThrowable(OwnAwsKeys::purge));
+        }
         System.exit(results.getSummary().getTotalFailureCount() == 0 ? 0 : 1);
     }
 
@@ -102,6 +125,17 @@ final class CloudSample {
                 .accessKeyId("LTAIDEVELOPER")
                 .accessKeySecret("secret")
                 .build();
+    }
+
+    private static URI atListener(String host) {
+        return URI.create("http://" + host + ":" + listenerPort());
+    }
+
+    private static <B extends AwsClientBuilder<B, ?>> B withOwnKeys(B builder, String host) {
+        return builder.endpointOverride(atListener(host))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(
+                        StaticCredentialsProvider.create(AwsBasicCredentials.create("AKIADEVELOPER", "secret")));
     }
 
     private static URL url(String host) throws IOException {
@@ -125,6 +159,8 @@ final class CloudSample {
         /** Java would still have the first address of a name that has been looked up. */
         @AfterAll
         static void noNameWasLookedUp() throws IOException {
+            String refusing = "dev.polyqueue.refusing-queue-hosts";
+            String earlier = System.clearProperty(refusing);
             Files.writeString(
                     Path.of(System.getProperty("jdk.net.hosts.file")), "127.0.0.2 " + String.join(" ", HOSTS));
             for (String host : HOSTS) {
@@ -132,6 +168,7 @@ final class CloudSample {
                         .as(host)
                         .isEqualTo("127.0.0.2");
             }
+            System.setProperty(refusing, earlier);
         }
 
         @Test
@@ -184,6 +221,30 @@ final class CloudSample {
         }
 
         @Test
+        void aws() {
+            try (var sqs = withOwnKeys(SqsAsyncClient.builder(), SQS).build();
+                    var sns = withOwnKeys(SnsClient.builder(), SNS).build();
+                    var lambda = withOwnKeys(LambdaClient.builder(), LAMBDA).build()) {
+                assertRefused(SQS, () -> sqs.listQueues().get());
+                assertRefused(SNS, sns::listTopics);
+                assertRefused(LAMBDA, lambda::listFunctions);
+            }
+        }
+
+        @Test
+        void awsVersion1WithItsOwnProxy() {
+            AmazonSQS sqs = AmazonSQSClientBuilder.standard()
+                    .withEndpointConfiguration(new EndpointConfiguration("http://" + SQS, "us-east-1"))
+                    .withCredentials(
+                            new AWSStaticCredentialsProvider(new BasicAWSCredentials("AKIADEVELOPER", "secret")))
+                    .withClientConfiguration(
+                            new ClientConfiguration().withProxyHost("127.0.0.1").withProxyPort(listenerPort()))
+                    .build();
+
+            assertRefused(SQS, sqs::listQueues);
+        }
+
+        @Test
         void onlyTheQueueHosts() throws IOException {
             for (String host : CloudsIT.hosts("refuse")) {
                 assertRefused(host, () -> url(host).openStream());
@@ -195,7 +256,7 @@ final class CloudSample {
     }
 
     @PolyqueueTest
-    static class RefusedFromJava18 {
+    static class RefusedLookup {
 
         @Test
         void mns() {
@@ -204,6 +265,38 @@ final class CloudSample {
             assertRefused(MNS, () -> client.getQueueRef("orders").popMessage());
         }
     }
+
+    /** An application whose client, with its open connection, outlives each test. */
+    abstract static class OwnAwsKeys {
+
+        private static final SqsClient CLIENT =
+                withOwnKeys(SqsClient.builder(), SQS).build();
+
+        static void purge() {
+            CLIENT.purgeQueue(request -> request.queueUrl("https://" + SQS + "/111122223333/orders"));
+        }
+    }
+
+    @PolyqueueTest
+    static class AwsWithPolyqueue extends OwnAwsKeys {
+
+        @Test
+        void isRefused() {
+            assertRefused(SQS, OwnAwsKeys::purge);
+        }
+    }
+
+    static class AwsWithoutPolyqueue extends OwnAwsKeys {
+
+        @Test
+        void isAllowedUnlikeMns() {
+            purge();
+            assertRefused(MNS, () -> atListener(MNS).toURL().openStream());
+        }
+    }
+
+    @PolyqueueTest(systemProperties = false)
+    static class AwsWithoutSystemProperties extends AwsWithPolyqueue {}
 
     @PolyqueueTest
     static class DefaultCredentials {

@@ -1,6 +1,7 @@
 package dev.polyqueue.clients;
 
 import static dev.polyqueue.junit.Events.deleted;
+import static dev.polyqueue.junit.Events.lateDelete;
 import static dev.polyqueue.junit.Events.received;
 import static dev.polyqueue.junit.Events.sent;
 import static dev.polyqueue.junit.FaultSpec.error;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
@@ -52,6 +54,9 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
@@ -112,7 +117,9 @@ final class ExtensionSamples {
                 StartedByAnExtension.class,
                 OtherEmulator.class,
                 OtherServices.class);
-        System.out.println("access key afterwards: " + System.getProperty("aws.accessKeyId"));
+        System.out.println("keys afterwards: " + System.getProperty("aws.accessKeyId") + " "
+                + System.getProperty("aws.bearerTokenBedrock"));
+        run(SharedByInvocations.class, OwnInInvocations.class, SlowConsumer.class);
         run(FirstInContext.class, SecondInContext.class);
         run(TriggeredForTheClass.class);
         run(TriggeredForATest.class);
@@ -269,6 +276,87 @@ final class ExtensionSamples {
         }
     }
 
+    @PolyqueueTest(queues = QUEUES)
+    @ParameterizedClass
+    @ValueSource(ints = {1, 2})
+    static class SharedByInvocations {
+
+        static SqsClient sqs;
+
+        @Parameter
+        int invocation;
+
+        @BeforeAll
+        static void start(Polyqueue polyqueue) {
+            sqs = JUnitClientIT.client(polyqueue);
+        }
+
+        @Test
+        void sharesAnAccount(Polyqueue polyqueue) {
+            sendTheOnlyOrder(sqs, polyqueue);
+        }
+
+        @Nested
+        class Inner {
+
+            @Test
+            void sharesAnAccount(Polyqueue polyqueue) {
+                sendTheOnlyOrder(sqs, polyqueue);
+            }
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES)
+    @ParameterizedClass
+    @ValueSource(ints = {1, 2})
+    static class OwnInInvocations {
+
+        static final Set<String> ACCOUNTS = ConcurrentHashMap.newKeySet();
+
+        @Parameter
+        int invocation;
+
+        @Test
+        void hasItsOwnAccount(Polyqueue polyqueue) {
+            assertThat(ACCOUNTS.add(polyqueue.account())).isTrue();
+            sendTheOnlyOrder(withDefaults().build(), polyqueue);
+        }
+    }
+
+    @PolyqueueTest(queues = "clients/dead-letters.yaml")
+    static class SlowConsumer {
+
+        final SqsClient sqs = withDefaults().build();
+        String receiptHandle;
+
+        @BeforeEach
+        void holdAMessageUntilItIsDeadLettered(Polyqueue polyqueue) {
+            sendTheOnlyOrder(sqs, polyqueue);
+            receiptHandle = sqs.receiveMessage(receive -> receive.queueUrl(polyqueue.queueUrl("orders")))
+                    .messages()
+                    .get(0)
+                    .receiptHandle();
+            polyqueue.advance(Duration.ofMinutes(1));
+            sqs.receiveMessage(receive -> receive.queueUrl(polyqueue.queueUrl("orders")));
+            polyqueue.advanceUntilDeadLettered("orders");
+        }
+
+        @AfterEach
+        void finish(Polyqueue polyqueue) {
+            sqs.deleteMessage(
+                    delete -> delete.queueUrl(polyqueue.queueUrl("orders")).receiptHandle(receiptHandle));
+        }
+
+        @Test
+        void deletesWhileItStops() {}
+
+        @Test
+        void isExpected(Polyqueue polyqueue) {
+            finish(polyqueue);
+            polyqueue.expect(lateDelete("orders"));
+        }
+    }
+
     @PolyqueueTest(account = Account.PER_TEST)
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     static class PerTestAccountWithOneInstance {
@@ -343,6 +431,7 @@ final class ExtensionSamples {
         void hasItsOwnProperties() {
             assertThat(System.getProperty("aws.accessKeyId")).isEqualTo("original");
             assertThat(System.getProperty("aws.endpointUrlSqs")).isNull();
+            assertThat(System.getProperty("aws.bearerTokenBedrock")).isNull();
             assertThat(System.getProperty("aws.region")).isEqualTo("eu-north-1");
         }
     }
@@ -354,6 +443,7 @@ final class ExtensionSamples {
         void getsDummyKeys(Polyqueue polyqueue) {
             assertThat(new DefaultAWSCredentialsProviderChain().getCredentials().getAWSAccessKeyId())
                     .isEqualTo(polyqueue.accessKeyId());
+            assertThat(System.getProperty("aws.bearerTokenBedrock")).isEqualTo("polyqueue");
         }
     }
 

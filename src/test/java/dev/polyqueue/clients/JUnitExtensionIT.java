@@ -57,7 +57,6 @@ class JUnitExtensionIT {
         variables.put("XDG_CACHE_HOME", directory.toString());
         variables.put("LOCALAPPDATA", directory.toString());
         variables.put("POLYQUEUE_EPHEMERAL", "true");
-        variables.put("POLYQUEUE_GUARD_WARNING", "false"); // only Java 17 has it, and CloudsIT tests it
         variables.put("POLYQUEUE_PORT", "which the server must not inherit");
         Process process = builder.start();
         try {
@@ -92,7 +91,23 @@ class JUnitExtensionIT {
     @Test
     void eachTestHasAnAccountThatClientsWithDefaultsUse() {
         assertPassed("OwnAccounts", 3);
-        assertThat(output).contains("access key afterwards: original");
+    }
+
+    @Test
+    void theDummyKeysOutlastTheLastTest() {
+        assertThat(output).contains("keys afterwards: polyqueue polyqueue");
+    }
+
+    @Test
+    void aParameterizedClassSharesOneAccountOrHasOneForEachTest() {
+        assertPassed("SharedByInvocations", 4);
+        assertPassed("OwnInInvocations", 2);
+    }
+
+    @Test
+    void aLateDeleteOfADeadLetterFailsTheTestUnlessItIsExpected() {
+        assertThat(failure("SlowConsumer.deletesWhileItStops")).contains("CheckFailedError", "too late");
+        assertThat(lines("passed: SlowConsumer.")).containsExactly("passed: SlowConsumer.isExpected");
     }
 
     @Test

@@ -19,7 +19,6 @@ public final class ForeignVariables {
             "POLYQUEUE_URL",
             "POLYQUEUE_JAR",
             "POLYQUEUE_DOWNLOAD_URL",
-            "POLYQUEUE_GUARD_WARNING",
             "POLYQUEUE_IMAGE",
             "POLYQUEUE_KEEP_SECONDS",
             "POLYQUEUE_TIMEOUT",

@@ -179,7 +179,7 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"URL", "JAR", "DOWNLOAD_URL", "IMAGE", "TIMEOUT", "RESET_TIMEOUT", "GUARD_WARNING"})
+    @CsvSource({"URL", "JAR", "DOWNLOAD_URL", "IMAGE", "TIMEOUT", "RESET_TIMEOUT"})
     void clientVariablesAreIgnored(String name) {
         assertThat(SETTINGS.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
                 .isEmpty();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,6 +52,9 @@ public final class PolyqueueTestListener implements TestExecutionListener {
 
     private volatile Map<UniqueId, TestClass> redirected = Map.of();
 
+    /** The classes that use Polyqueue, with or without the system properties. */
+    private volatile Set<UniqueId> guarded = Set.of();
+
     /** Called by JUnit. */
     public PolyqueueTestListener() {}
 
@@ -62,12 +66,15 @@ public final class PolyqueueTestListener implements TestExecutionListener {
                 .filter(each -> each.annotation().isPresent() && each.framework() == Framework.QUARKUS)
                 .collect(Collectors.groupingBy(each -> each.type().getClassLoader()));
         redirected = all.stream().filter(this::isRedirected).collect(Collectors.toMap(TestClass::id, each -> each));
-        all.stream()
-                .filter(each -> each.annotation().isPresent())
-                .findFirst()
-                .ifPresent(each -> QueueHosts.refuse(each.type().getClassLoader()));
+        guarded = all.stream()
+                .filter(each -> each.annotation().isPresent() || usesQuarkusAccount(each))
+                .map(TestClass::id)
+                .collect(Collectors.toSet());
         if (!redirected.isEmpty()) {
             SdkSystemProperties.selectNone(this); // static initializers may run before their class has started
+        }
+        if (!guarded.isEmpty()) {
+            QueueHosts.refuse();
         }
     }
 
@@ -97,13 +104,21 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier node) {
         UniqueId id = node.getUniqueIdObject();
+        if (guarded.contains(id) || isUnrelated(id, guarded)) {
+            QueueHosts.testStarted(id, guarded.contains(id));
+        }
         TestClass testClass = redirected.get(id);
         if (testClass != null) {
             SdkSystemProperties.testStarted(id, true);
             prepareAccount(testClass);
-        } else if (redirected.keySet().stream().noneMatch(each -> each.hasPrefix(id) || id.hasPrefix(each))) {
+        } else if (isUnrelated(id, redirected.keySet())) {
             SdkSystemProperties.testStarted(id, false);
         }
+    }
+
+    /** Whether a node neither contains any of the classes nor is part of one. */
+    private static boolean isUnrelated(UniqueId id, Set<UniqueId> classes) {
+        return classes.stream().noneMatch(each -> each.hasPrefix(id) || id.hasPrefix(each));
     }
 
     private void prepareAccount(TestClass testClass) {
@@ -194,6 +209,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             }
         } finally {
             SdkSystemProperties.testFinished(id);
+            QueueHosts.testFinished(id);
         }
     }
 
@@ -216,6 +232,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             accounts.clear();
             quarkusApplications = Map.of();
             redirected = Map.of();
+            guarded = Set.of();
             SdkSystemProperties.release(this);
         }
     }

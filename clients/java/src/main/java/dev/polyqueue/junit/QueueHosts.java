@@ -11,13 +11,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses requests to the real hosts of OCI Queue and MNS, whose SDKs take no endpoint from system properties. No
+ * Refuses requests to the clouds' queue services, which stops the clients that system properties cannot redirect. No
  * single extension point sees all of them:
  *
  * <ul>
+ *   <li>Amazon's SDKs load {@link AwsRequestGuard} and {@link AwsV1RequestGuard}.
  *   <li>Oracle's SDK loads {@link OciRequestGuard}.
  *   <li>Alibaba's generated SDKs and Java's own HTTP clients ask the default {@link ProxySelector}.
- *   <li>The MNS SDK has no extension point, but from Java 18 on, its lookups go through {@code QueueHostResolver}.
+ *   <li>The MNS SDK has no extension point, but its lookups go through {@link NameServiceGuard} on Java 17, and through
+ *       {@code QueueHostResolver} on later versions.
  * </ul>
  */
 final class QueueHosts {
@@ -25,8 +27,18 @@ final class QueueHosts {
     /** A resource that shows that the MNS SDK is on the class path. */
     static final String MNS_SDK = "com/aliyun/mns/client/MNSClient.class";
 
-    /** A system property, because Quarkus loads its own copy of this class. */
+    /** These two are system properties, because Quarkus loads its own copy of this class. */
     private static final String REFUSING = "dev.polyqueue.refusing-queue-hosts";
+
+    private static final String ALLOWING_AWS = "dev.polyqueue.allowing-aws-hosts";
+
+    /** Each partition has two domains. A storage bucket may be named like a service. */
+    private static final Pattern AWS = Pattern.compile(
+            "(^|\\.)(sqs|sns|queue|lambda)(-fips)?\\.((?!s3)[^.]+\\.)?(vpce\\.)?"
+                    + "((amazonaws|api\\.amazonwebservices)\\.(com|com\\.cn|eu)"
+                    + "|api\\.aws(\\.ic\\.gov|\\.hci\\.ic\\.gov|\\.scloud)?"
+                    + "|(c2s|csp\\.hci)\\.ic\\.gov|sc2s\\.sgov\\.gov|(cloud|api\\.cloud-aws)\\.adc-e\\.uk)\\.?$",
+            Pattern.CASE_INSENSITIVE);
 
     /** Each realm has its own domain. */
     private static final Pattern OCI =
@@ -36,26 +48,46 @@ final class QueueHosts {
     private static final Pattern MNS = Pattern.compile(
             "(^|\\.)(mns|smqproxy)(-[a-z-]+)?\\.((?!oss\\b)[^.]+\\.)?aliyuncs\\.com\\.?$", Pattern.CASE_INSENSITIVE);
 
+    private static final RunningTests running = new RunningTests();
+
     private QueueHosts() {}
 
     /**
      * Lasts until the JVM exits, because an application may go on polling while other tests run, and after the last.
      */
-    static void refuse(ClassLoader tests) {
+    static void refuse() {
         if (System.setProperty(REFUSING, "true") == null) {
             ProxySelector.setDefault(new RefusingSelector(ProxySelector.getDefault()));
-            warnIfUnguarded(tests);
+            if (Runtime.version().feature() == 17) {
+                NameServiceGuard.install();
+            }
         }
     }
 
-    private static void warnIfUnguarded(ClassLoader tests) {
-        if (Runtime.version().feature() < 18
-                && tests.getResource(MNS_SDK) != null
-                && !TestSettings.find("guard-warning").orElse("").equalsIgnoreCase("false")) {
-            System.err.println("Polyqueue warning: On Java 17, Polyqueue cannot block the MNS SDK's requests to Alibaba"
-                    + " Cloud, so a client with the real endpoint can reach your real queues. Run your tests on Java 18"
-                    + " or later, or set POLYQUEUE_GUARD_WARNING=false to hide this warning.");
+    /** Tests that do not use Polyqueue get the user's keys back, and so may call AWS while no others are running. */
+    static synchronized void testStarted(Object test, boolean usesPolyqueue) {
+        running.add(test, usesPolyqueue);
+        updateAws();
+    }
+
+    static synchronized void testFinished(Object test) {
+        running.remove(test);
+        updateAws();
+    }
+
+    private static void updateAws() {
+        if (running.areAllUnrelated() && Boolean.getBoolean(REFUSING)) {
+            System.setProperty(ALLOWING_AWS, "true");
+        } else {
+            System.clearProperty(ALLOWING_AWS);
         }
+    }
+
+    /** @throws IllegalStateException if the host is refused. No SDK retries that */
+    static void check(@Nullable String host) {
+        refusal(host).ifPresent(message -> {
+            throw new IllegalStateException(message);
+        });
     }
 
     /** The error message for a request to a host; empty if the host is allowed. */
@@ -64,6 +96,9 @@ final class QueueHosts {
             return Optional.empty();
         }
         String refused = "@PolyqueueTest blocked a request to " + host + ". Configure the application's ";
+        if (AWS.matcher(host).find() && !Boolean.getBoolean(ALLOWING_AWS)) {
+            return Optional.of(refused + "AWS clients with polyqueue.endpoint() and the test's queue URLs");
+        }
         if (OCI.matcher(host).find()) {
             return Optional.of(refused + "OCI Queue clients with polyqueue.endpoint() and polyqueue.ociConfigFile()");
         }
@@ -82,9 +117,7 @@ final class QueueHosts {
 
         @Override
         public List<Proxy> select(URI uri) {
-            refusal(uri.getHost()).ifPresent(message -> {
-                throw new IllegalStateException(message);
-            });
+            check(uri.getHost());
             return original == null ? List.of(Proxy.NO_PROXY) : original.select(uri);
         }
 

@@ -3,7 +3,6 @@ package dev.polyqueue.junit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Several accounts can exist at once, because an application keeps its account while other tests run. The properties
  * describe the most recently selected account that still exists. While only unrelated tests are running, the user's own
- * values are restored.
+ * values are restored. At any other time without an account, dummy values stay until the JVM exits.
  */
 final class SdkSystemProperties {
 
@@ -40,8 +39,10 @@ final class SdkSystemProperties {
 
     private static final Deque<Selection> selected = new ArrayDeque<>();
     private static final Map<String, Replacement> replaced = new HashMap<>();
-    private static final Set<Object> redirectedTests = new HashSet<>();
-    private static final Set<Object> unrelatedTests = new HashSet<>();
+    private static final RunningTests running = new RunningTests();
+
+    /** What applies without an account. Empty until the first selection. */
+    private static Map<String, @Nullable String> fallback = Map.of();
 
     private SdkSystemProperties() {}
 
@@ -68,6 +69,7 @@ final class SdkSystemProperties {
         values.put("aws.secretAccessKey", secret);
         values.put("aws.secretKey", secret); // for version 1 of the SDK
         values.put("aws.sessionToken", null);
+        values.put("aws.bearerTokenBedrock", NO_KEY); // hides the API key in AWS_BEARER_TOKEN_BEDROCK
         values.put("alibabacloud.accessKeyId", accessKey);
         values.put("alibabacloud.accessKeySecret", secret);
         values.put("alibabacloud.accessKeyIdSecret", secret); // the only name that the MNS SDK's providers know
@@ -78,6 +80,7 @@ final class SdkSystemProperties {
     private static synchronized void select(Selection selection) {
         selected.removeIf(each -> each.owner.equals(selection.owner));
         selected.push(selection);
+        fallback = values(NO_ACCOUNT, NO_KEY, NO_KEY);
         update();
     }
 
@@ -91,21 +94,20 @@ final class SdkSystemProperties {
      * @param redirected true if the test or class needs the selected account, false if it needs the user's own values
      */
     static synchronized void testStarted(Object test, boolean redirected) {
-        (redirected ? redirectedTests : unrelatedTests).add(test);
+        running.add(test, redirected);
         update();
     }
 
     static synchronized void testFinished(Object test) {
-        if (redirectedTests.remove(test) || unrelatedTests.remove(test)) {
+        if (running.remove(test)) {
             update();
         }
     }
 
     private static void update() {
-        boolean suspended = redirectedTests.isEmpty() && !unrelatedTests.isEmpty();
         Map<String, @Nullable String> values = new HashMap<>();
-        if (!suspended && !selected.isEmpty()) {
-            values.putAll(selected.element().values);
+        if (!running.areAllUnrelated()) {
+            values.putAll(selected.isEmpty() ? fallback : selected.element().values);
         }
         if (userHasLambdaEndpoint()) {
             values.remove(LAMBDA_ENDPOINT);
