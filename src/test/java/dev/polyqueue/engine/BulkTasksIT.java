@@ -22,6 +22,7 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +90,40 @@ class BulkTasksIT {
         assertThat(get(waiting))
                 .singleElement()
                 .satisfies(delivery -> assertThat(delivery.receiveCount()).isEqualTo(2));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMessageThatIsReleasedAtItsLastAttemptGetsExactlyOneMore(QueueVariant variant) {
+        EngineFixture own = EngineFixture.withClock();
+        QueueVariant.Route route = variant.createWithDeadLetters(own);
+        Queue queue = route.source();
+        variant.send(own, queue, "a");
+        own.receive(queue, 1);
+
+        apply(queue, BulkAction.RELEASE, own.positions(queue, queue.primary()));
+
+        assertThat(get(own.messages.moveDueDeadLetters(queue))).isZero();
+        assertThat(own.receive(queue, 1)).extracting(Delivery::receiveCount).containsExactly(2);
+        own.clock.advance(Duration.ofMinutes(1));
+        assertThat(own.receive(queue, 1)).isEmpty();
+        await().until(() -> bodies(own.receive(route.target(), route.deadLetters(), 1)), List.of("a")::equals);
+    }
+
+    @Test
+    void aReleaseBeforeTheLastAttemptAddsNone() {
+        Queue dead = engine.standard();
+        Queue queue = engine.create(
+                Provider.AWS,
+                QueueKind.STANDARD,
+                plain -> plain.withRedrive(new Redrive(dead.key().name(), 2)));
+        send(queue, "a");
+        receive(queue, 1);
+
+        apply(queue, BulkAction.RELEASE, engine.positions(queue, queue.primary()));
+
+        assertThat(get(engine.receiving(queue, 1, 0, 0))).hasSize(1);
+        assertThat(receive(queue, 1)).isEmpty();
     }
 
     @Test

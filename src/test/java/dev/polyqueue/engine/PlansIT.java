@@ -115,6 +115,9 @@ class PlansIT {
             Map.entry(
                     "DeadLetterRepository.READ_FIFO",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
+            Map.entry(
+                    "DeliveryRepository.LOCK",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry("DeliveryRepository.LOCATE", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
             Map.entry(
                     "MessageGroupRepository.LOCK",
@@ -220,6 +223,7 @@ class PlansIT {
     private static final List<String> ON_ONE_CHANNEL = List.of(
             "MessageGroupRepository.LOCK_CHANNEL",
             "MessageGroupRepository.LOCK_READY",
+            "MessageGroupRepository.HAS_OTHER_HOLDER",
             "MessageGroupRepository.UPDATE_HEADS",
             "FifoDeliveryRepository.HEADS",
             "FifoDeliveryRepository.PURGE",
@@ -235,7 +239,7 @@ class PlansIT {
     /** The parameters of those statements, by value. A parameter that is an array gets one element. */
     private static final Map<String, List<String>> ARGUMENTS = Map.of(
             "0", List.of("after", "bucket", "expiredUntil", "sentAfter", "startReadyAt", "startSequence"),
-            "1", List.of("consumerGroupId", "firstSequence", "position", "queueId", "queueIds", "receives"),
+            "1", List.of("consumerGroupId", "firstSequence", "position", "queueId", "queueIds", "receives", "sequence"),
             "10", List.of("lastSequence", "limit", "maxReceives", "perGroup"),
             "1500", List.of("channel", "last", "messageGroup"),
             "2000", List.of("now"),

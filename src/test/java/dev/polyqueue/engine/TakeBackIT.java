@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Taking back a receive. The clock stands still unless a test moves it. */
@@ -53,6 +54,48 @@ class TakeBackIT {
         assertThat(takeBack(stale)).isNotEqualTo(Outcome.DONE);
 
         assertThat(engine.receive(queue, 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReceiveIsTakenBackAfterItsVisibilityTimeout(QueueVariant variant) {
+        queue = variant.create(engine);
+        variant.send(engine, queue, "a");
+        List<Delivery> unseen = engine.receive(queue, 1);
+        engine.clock.advance(Duration.ofMinutes(1));
+
+        engine.messages.release(queue, unseen, ReceiptRule.IN_FLIGHT, true);
+
+        assertThat(receive().receiveCount()).isEqualTo(1);
+    }
+
+    /** With a frozen clock, both receives leave the message at the same position with the same count. */
+    @ParameterizedTest
+    @EnumSource
+    void aRepeatedTakeBackDoesNotFreeTheNextReceive(QueueVariant variant) {
+        queue = variant.create(engine);
+        variant.send(engine, queue, "a");
+        List<Delivery> unseen = engine.receive(queue, 1);
+        engine.messages.release(queue, unseen, ReceiptRule.IN_FLIGHT, true);
+        get(engine.messages.awaitWrites(queue));
+        assertThat(get(engine.receiving(queue, 1, 30_000, 20_000))).hasSize(1);
+
+        engine.messages.release(queue, unseen, ReceiptRule.IN_FLIGHT, true);
+
+        assertThat(engine.receive(queue, 1)).isEmpty();
+    }
+
+    /** As after a lease's renewal whose outcome is unknown. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyUnderTheRuleLatestATakeBackFollowsAnExtension(boolean fifo) {
+        Receipt receipt = sendAndReceive(fifo).receipt();
+        engine.change(queue, receipt, 60_000, ReceiptRule.ONCE);
+        assertThat(takeBack(receipt)).isNotEqualTo(Outcome.DONE);
+
+        get(engine.messages.changeVisibility(queue, List.of(VisibilityChange.takeBack(receipt)), ReceiptRule.LATEST));
+
+        assertThat(receive().receiveCount()).isEqualTo(1);
     }
 
     private Delivery sendAndReceive(boolean fifo) {

@@ -394,6 +394,29 @@ class CheckerTest {
     }
 
     @Test
+    void aLateExtensionMustNotGiveAnOciChannelASecondHolder() {
+        Script script = new Script(QueueType.OCI_FIFO);
+        script.send(0, 1, ACKNOWLEDGED, "a", "b");
+        List<Delivery> late = script.receiveBatch(2, 3, 1, "a", "b");
+        Delivery again = script.receive(6, 7, 10, "a");
+        script.change(8, 9, ACKNOWLEDGED, late.get(1), 10);
+        script.delete(10, 11, ACKNOWLEDGED, again);
+        script.delete(12, 13, ACKNOWLEDGED, late.get(1));
+        assertThat(script.brokenRules()).containsExactly(Rule.ONE_HOLDER_OF_A_MESSAGE_GROUP);
+    }
+
+    @Test
+    void aLateExtensionMayHoldAFreeOciChannel() {
+        Script script = new Script(QueueType.OCI_FIFO);
+        script.send(0, 1, ACKNOWLEDGED, "a", "b");
+        List<Delivery> late = script.receiveBatch(2, 3, 1, "a", "b");
+        script.consume(6, "a");
+        script.change(10, 11, ACKNOWLEDGED, late.get(1), 10);
+        script.delete(12, 13, ACKNOWLEDGED, late.get(1));
+        assertThat(script.brokenRules()).isEmpty();
+    }
+
+    @Test
     void anUnansweredDeleteMayFreeAnOciChannel() {
         Script script = new Script(QueueType.OCI_FIFO);
         script.send(0, 1, ACKNOWLEDGED, "a", "b");

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.polyqueue.faults.Operation.Delivery;
 import dev.polyqueue.faults.Operation.Send;
+import dev.polyqueue.faults.Operation.VisibilityChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,12 @@ final class MessageGroupHistory {
     }
 
     Stream<Violation> violations() {
-        return Stream.of(duplicates(), wrongSequenceNumbers(), overtakings(), deliveriesWhileBusy())
+        return Stream.of(
+                        duplicates(),
+                        wrongSequenceNumbers(),
+                        overtakings(),
+                        deliveriesWhileBusy(),
+                        extensionsWhileBusy())
                 .flatMap(List::stream);
     }
 
@@ -118,8 +124,34 @@ final class MessageGroupHistory {
         return violations;
     }
 
-    private static Violation within(Delivery delivery, Delivery holder) {
-        return new Violation(Rule.ONE_HOLDER_OF_A_MESSAGE_GROUP, "[" + delivery + "] is within [" + holder + "]");
+    /** An OCI receipt outlives its visibility timeout, but must not hide a message while another receive holds one. */
+    private List<Violation> extensionsWhileBusy() {
+        List<Violation> violations = new ArrayList<>();
+        if (messages.get(0).queue().type() != QueueType.OCI_FIFO) {
+            return violations;
+        }
+        List<VisibilityChange> extensions = messages.stream()
+                .flatMap(message -> message.changes().stream())
+                .filter(change ->
+                        change.isAcknowledged() && !change.visibilityTimeout().isZero())
+                .toList();
+        for (MessageHistory held : messages) {
+            long deletion = held.earliestDeletion();
+            for (Delivery holder : held.deliveries()) {
+                extensions.stream()
+                        .filter(change -> !change.message().equals(holder.message()))
+                        .filter(change -> change.delivery().request().id()
+                                != holder.request().id())
+                        .filter(change -> holder.end() < change.start() && change.end() < deletion)
+                        .filter(change -> !held.mayBeReleased(holder, change.end()))
+                        .forEach(change -> violations.add(within(change, holder)));
+            }
+        }
+        return violations;
+    }
+
+    private static Violation within(Operation hiding, Delivery holder) {
+        return new Violation(Rule.ONE_HOLDER_OF_A_MESSAGE_GROUP, "[" + hiding + "] is within [" + holder + "]");
     }
 
     private static Optional<Violation> overtaking(Delivery delivery, MessageHistory earlier, long earliestDeletion) {

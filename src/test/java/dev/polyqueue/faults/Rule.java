@@ -18,7 +18,7 @@ enum Rule {
     ONE_HOLDER_OF_A_MESSAGE,
     /**
      * A FIFO message is not delivered while another consumer holds an earlier one of its message group, or in OCI any
-     * one.
+     * one. In OCI, it is not extended then either.
      */
     ONE_HOLDER_OF_A_MESSAGE_GROUP,
     /**

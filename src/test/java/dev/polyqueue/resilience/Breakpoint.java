@@ -27,6 +27,15 @@ public final class Breakpoint implements AutoCloseable {
 
     /** @param condition selects the rows, such as {@code OLD.queue_id = 1} */
     public Breakpoint(TestDatabase database, String event, String condition) {
+        this(database, "TRIGGER", event, condition);
+    }
+
+    /** Halts the transaction in its commit instead, which then completes even if the server has hung up. */
+    public static Breakpoint atCommit(TestDatabase database, String event, String condition) {
+        return new Breakpoint(database, "CONSTRAINT TRIGGER", event + " INITIALLY DEFERRED", condition);
+    }
+
+    private Breakpoint(TestDatabase database, String kind, String event, String condition) {
         // Dropping a trigger would wait for the halted transaction, so it stays. A new key makes it harmless.
         long key = UUID.randomUUID().getMostSignificantBits() >>> 1;
         Set<TestDatabase> nodes = new HashSet<>(database.messageNodes());
@@ -37,8 +46,8 @@ public final class Breakpoint implements AutoCloseable {
         database.createTriggers("""
                 CREATE FUNCTION breakpoint_%1$d() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS
                 $$ BEGIN PERFORM pg_advisory_xact_lock_shared(%1$d); RETURN NULL; END $$;
-                CREATE TRIGGER breakpoint_%1$d AFTER %2$s FOR EACH ROW WHEN (%3$s) EXECUTE FUNCTION breakpoint_%1$d()
-                """.formatted(key, event, condition));
+                CREATE %4$s breakpoint_%1$d AFTER %2$s FOR EACH ROW WHEN (%3$s) EXECUTE FUNCTION breakpoint_%1$d()
+                """.formatted(key, event, condition, kind));
     }
 
     /** Waits until a transaction has halted, and returns the process id of its backend. */

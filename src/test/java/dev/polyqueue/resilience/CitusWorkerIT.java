@@ -180,6 +180,7 @@ class CitusWorkerIT {
                 .until(
                         () -> writer.write(
                                         id,
+                                        id,
                                         () -> jdbc.sql(localGroup)
                                                 .query(Integer.class)
                                                 .single())

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sqs.model.Message;
 
 /** A client leaves before it has its messages. The receive counts, unless it certainly reached nobody. */
 @UsesExclusiveServer
@@ -159,7 +160,50 @@ class UnsentResponseIT {
 
         leaveDuringUpdate("fifo_delivery", sqsReceive("orders.fifo", ATTEMPT), RawConnection::close);
 
+        assertThat(repeatAttempt()).containsExactly("a");
+        endVisibilityTimeout();
         assertThat(nextReceiveCount("orders.fifo")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE ON fifo_delivery", "INSERT ON receive_attempt"})
+    void aConsumerThatHangsUpGetsTheMessageByRepeatingItsAttempt(String event) {
+        send("orders.fifo", "a");
+
+        leaveDuring(event, sqsReceive("orders.fifo", ATTEMPT), RawConnection::close);
+
+        awaitRelease("orders.fifo");
+        assertThat(repeatAttempt()).containsExactly("a");
+        assertThat(Clients.visibleIn(account.tools.sqs, account.url("orders.fifo")))
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE ON fifo_delivery", "INSERT ON receive_attempt"})
+    void aRepeatedAttemptDoesNotGetAMessageThatAnotherConsumerHasTaken(String event) {
+        server.bean(ClockRegistry.class).freeze(account.tools.number);
+        send("orders.fifo", "a");
+        leaveDuring(event, sqsReceive("orders.fifo", ATTEMPT), RawConnection::close);
+        awaitRelease("orders.fifo");
+
+        var other = account.tools.sqs.receiveMessage(
+                receive -> receive.queueUrl(account.url("orders.fifo")).visibilityTimeout(600));
+
+        assertThat(other.messages()).hasSize(1);
+        assertThat(repeatAttempt()).isEmpty();
+    }
+
+    private List<String> repeatAttempt() {
+        return account
+                .tools
+                .sqs
+                .receiveMessage(receive -> receive.queueUrl(account.url("orders.fifo"))
+                        .visibilityTimeout(600)
+                        .receiveRequestAttemptId("attempt"))
+                .messages()
+                .stream()
+                .map(Message::body)
+                .toList();
     }
 
     @ParameterizedTest
@@ -190,17 +234,37 @@ class UnsentResponseIT {
     }
 
     @Test
-    void aReceiveCountsOnceItsVisibilityTimeoutHasEnded() {
+    void aReceiveDoesNotCountEvenIfItsVisibilityTimeoutHasEnded() {
         send("orders", "a");
 
         leaveDuringUpdate(
                 "delivery", sqsReceive("orders", "").replace("Timeout=600", "Timeout=0"), RawConnection::close);
 
-        assertThat(nextReceiveCount("orders")).isEqualTo(2);
+        assertThat(nextReceiveCount("orders")).isEqualTo(1);
+    }
+
+    @Test
+    void aStallThatOutlastsTheLastVisibilityTimeoutMakesNoDeadLetter() {
+        String queue = account.ocid("expenses");
+        account.put(queue, "first");
+
+        leaveDuringUpdate(
+                "delivery", get("/20210201/queues/" + queue + "/messages", account.ociAuthorization()), client -> {
+                    client.close();
+                    server.bean(ClockRegistry.class).advance(account.tools.number, Duration.ofMinutes(11));
+                });
+
+        assertThat(account.receive(queue))
+                .extracting(GetMessage::getContent, GetMessage::getDeliveryCount)
+                .containsExactly(tuple("first", 1));
     }
 
     private void leaveDuringUpdate(String table, String request, Consumer<RawConnection> leave) {
-        try (Breakpoint claim = new Breakpoint(server.database(), "UPDATE ON " + table);
+        leaveDuring("UPDATE ON " + table, request, leave);
+    }
+
+    private void leaveDuring(String event, String request, Consumer<RawConnection> leave) {
+        try (Breakpoint claim = new Breakpoint(server.database(), event);
                 RawConnection client = new RawConnection(server.url())) {
             client.send(request);
             claim.awaitHit();

@@ -10,11 +10,13 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -34,11 +36,19 @@ class SelectedMessageRepository {
             RETURNING id
             """);
 
+    /**
+     * <code>${leaveOneAttempt}</code>: a released message is delivered again, even after its last attempt. Its receive
+     * count stays, so that the next consumer's receipt differs from the last one's.
+     */
+    private static final Map<String, String> LEAVE_ONE_ATTEMPT = Map.of(
+            "leaveOneAttempt", "previous_receives = greatest(previous_receives, receive_count - :maxReceives + 1)");
+
     private static final String RELEASE = MessageSql.expand("""
-            UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
+            UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END,
+                                ${leaveOneAttempt}
             WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id
-            """);
+            """, LEAVE_ONE_ATTEMPT);
 
     // Locks both consumer groups against a purge. Messages that were moved to a purged group would be lost, and those
     // that were moved out of one would come back.
@@ -77,13 +87,13 @@ class SelectedMessageRepository {
 
     /** Makes the FIFO messages visible that are unchanged since their selection. */
     private static final String FIFO_RELEASE = MessageSql.expand("""
-            UPDATE fifo_delivery AS message SET visible_at = :now
+            UPDATE fifo_delivery AS message SET visible_at = :now, ${leaveOneAttempt}
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
                         :visibleAt::int8[])
                  AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
             WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
             RETURNING message.id
-            """);
+            """, LEAVE_ONE_ATTEMPT);
 
     private static final String APPEND = """
             INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
@@ -166,14 +176,20 @@ class SelectedMessageRepository {
 
     /** Makes messages visible and returns the ids of those that were there. */
     Set<Long> release(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
+        int maxReceives = queue.consumerGroup(consumerGroupId)
+                .map(queue::maxReceiveCount)
+                .filter(limit -> limit > 0)
+                .orElse(ClaimRequest.ANY_RECEIVES);
+        StatementSpec release = sql(queue.isFifo() ? FIFO_RELEASE : RELEASE, queue, seen)
+                .param("maxReceives", maxReceives)
+                .param("now", now);
         if (queue.isFifo()) {
-            return changeFifo(sql(FIFO_RELEASE, queue, seen).param("now", now), queue, consumerGroupId, seen, now);
+            return changeFifo(release, queue, consumerGroupId, seen, now);
         }
         // As after a change of visibility, messages of OCI queues return to their original position.
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
-        List<DeliveryKey> released = standard(sql(RELEASE, queue, seen), consumerGroupId, seen)
+        List<DeliveryKey> released = standard(release, consumerGroupId, seen)
                 .param("toOriginalPosition", toOriginalPosition)
-                .param("now", now)
                 .query((row, n) -> new DeliveryKey(
                         queue.id(),
                         consumerGroupId,

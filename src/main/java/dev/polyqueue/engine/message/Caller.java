@@ -7,6 +7,14 @@ public interface Caller {
     /** False once the client has disconnected. */
     boolean isConnected();
 
+    /**
+     * Whether the client has certainly left, so that messages claimed for it can be taken back. Never true for a
+     * request with an injected fault, whose receive must count.
+     */
+    default boolean hasGivenUp() {
+        return false;
+    }
+
     /** The client's IP address and port, or empty if unknown. */
     default String address() {
         return "";

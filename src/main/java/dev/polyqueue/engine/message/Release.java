@@ -10,16 +10,12 @@ public record Release(List<VisibilityChange> changes, ReceiptRule rule) {
      *
      * @param rule applies if the receive counts
      * @param unsent whether it is certain that no part of the response was sent. The receive is then taken back, unless
-     *     it {@linkplain Delivery#alwaysCounts always counts} or its messages are no longer in flight
-     * @param now epoch milliseconds on the account's clock
+     *     it {@linkplain Delivery#alwaysCounts always counts}
      */
-    public static Release of(List<Delivery> deliveries, ReceiptRule rule, boolean unsent, long now) {
-        boolean unseen = unsent
-                && deliveries.stream()
-                        .noneMatch(each -> each.alwaysCounts() || ReceiptRule.ONCE.hasExpired(each.receipt(), now));
+    public static Release of(List<Delivery> deliveries, ReceiptRule rule, boolean unsent) {
+        boolean unseen = unsent && deliveries.stream().noneMatch(Delivery::alwaysCounts);
         List<VisibilityChange> changes = deliveries.stream()
-                .map(Delivery::receipt)
-                .map(receipt -> unseen ? VisibilityChange.takeBack(receipt) : new VisibilityChange(receipt, 0))
+                .map(each -> unseen ? VisibilityChange.takeBack(each) : new VisibilityChange(each.receipt(), 0))
                 .toList();
         return new Release(changes, unseen ? ReceiptRule.ONCE : rule);
     }

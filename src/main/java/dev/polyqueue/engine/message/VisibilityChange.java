@@ -2,26 +2,46 @@ package dev.polyqueue.engine.message;
 
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to hide a delivery for a new visibility timeout, counted from now.
  *
  * @param timeoutMillis 0 makes it visible at once
  * @param takesBackReceive see {@link #takeBack}
+ * @param trace identifies the receive to take back, if it is known
  */
-public record VisibilityChange(Receipt receipt, long timeoutMillis, boolean takesBackReceive) {
+public record VisibilityChange(
+        Receipt receipt,
+        long timeoutMillis,
+        boolean takesBackReceive,
+        @Nullable ClaimTrace trace) {
 
     public VisibilityChange(Receipt receipt, long timeoutMillis) {
-        this(receipt, timeoutMillis, false);
+        this(receipt, timeoutMillis, false, null);
     }
 
     /**
      * Makes a message that no consumer has seen visible at once, and restores its receive count and first receive time.
-     * Must be used with {@link ReceiptRule#ONCE}, because the next receive gets the same count. It has no timeout,
+     * That works even after the visibility timeout, and the store repeats it until it commits. It has no timeout,
      * because a hidden message would count as held by the receive before.
+     *
+     * <p>Request it only once, because the next receive gets the same count, and not together with other changes. With
+     * {@link ReceiptRule#LATEST}, it also works if the visibility was changed since the receipt.
      */
     public static VisibilityChange takeBack(Receipt receipt) {
-        return new VisibilityChange(receipt, 0, true);
+        return new VisibilityChange(receipt, 0, true, null);
+    }
+
+    /** Like {@link #takeBack(Receipt)}, but only if nothing has changed the message since this very claim. */
+    public static VisibilityChange takeBack(Delivery delivery) {
+        return new VisibilityChange(delivery.receipt(), 0, true, delivery.trace());
+    }
+
+    /** The earliest time from which a change without a timeout, requested at the given time, shows the message. */
+    public long releasedTo(Queue queue, long requestedAt) {
+        // A claim looks behind its watermark only for messages whose receive count is above 0.
+        return takesBackInChannel(queue) ? Math.min(receipt.sentAt(), requestedAt) : requestedAt;
     }
 
     /** Whether this is a take-back that returns the message to its place in a channel, which is its send time. */

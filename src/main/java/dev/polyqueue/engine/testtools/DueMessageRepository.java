@@ -51,10 +51,10 @@ class DueMessageRepository {
                                     ELSE kept.retention END AS expires_at
               FROM ${kept}
               CROSS JOIN LATERAL (
-                SELECT visible_at, sent_at, receive_count FROM delivery
+                SELECT visible_at, sent_at, receive_count, previous_receives FROM delivery
                 WHERE ${inShard(queue_id)} AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
                 UNION ALL
-                SELECT visible_at, sent_at, receive_count FROM fifo_delivery
+                SELECT visible_at, sent_at, receive_count, previous_receives FROM fifo_delivery
                 WHERE ${inShard(queue_id)} AND kept.fifo AND consumer_group_id = kept.consumer_group_id) AS stored
               ) AS message
             """, KEPT);

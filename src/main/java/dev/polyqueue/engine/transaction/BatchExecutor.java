@@ -91,6 +91,10 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         workers().forEach(worker -> worker.thread.start());
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     /**
      * Queues a job. It fails with {@link OverloadedException} if too many wait, and with
      * {@link StoreUnavailableException} if it waits too long.
@@ -107,7 +111,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         if (closed) {
             return StoreUnavailableException.stopping();
         }
-        Worker worker = workerOf(job.key());
+        Worker worker = job.expectsLockWait() && !latest.containsKey(job.key()) ? retrier : workerOf(job.key());
         if (worker.waitingJobs() >= MAX_WAITING_JOBS) {
             worker.statistics.refused();
             return new OverloadedException();

@@ -55,6 +55,14 @@ public abstract class Job<T> {
         return reachable.test(key);
     }
 
+    /** Whether the job is likely to wait for a lock, so that it should not share a batch with other keys. */
+    protected boolean expectsLockWait() {
+        return false;
+    }
+
+    /** Called before the job fails, if it had its result. Its transaction may then have committed, or may still. */
+    protected void outcomeUnknown(T possibleResult) {}
+
     /** The approximate number of rows that the job changes. */
     protected int rows() {
         return 1;
@@ -90,6 +98,9 @@ public abstract class Job<T> {
     }
 
     final void fail(EngineException failure) {
+        if (result != null) {
+            outcomeUnknown(result);
+        }
         rolledBack();
         future.completeExceptionally(failure);
     }

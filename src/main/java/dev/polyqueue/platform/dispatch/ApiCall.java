@@ -50,6 +50,7 @@ public abstract class ApiCall {
 
     final void attachTo(ServletRequest servletRequest) {
         servletRequest.setAttribute(ATTRIBUTE, this);
+        request.givenUpWhen(this::hasGivenUp);
     }
 
     /**
@@ -201,6 +202,11 @@ public abstract class ApiCall {
      */
     public final void ifUndelivered(long bytes, MessageRelease release) {
         claimed = new ClaimedMessages(request.exchange(), notes(), bytes, release);
+    }
+
+    /** See {@link dev.polyqueue.engine.message.Caller#hasGivenUp}. */
+    public final boolean hasGivenUp() {
+        return elapsedNanos() > ApiResponder.MAX_HALF_CLOSED_NANOS && notes.faultId() == null && !request.isConnected();
     }
 
     final boolean holdsMessages() {

@@ -29,7 +29,7 @@ public final class ApiResponder {
      * Some clients close their side of the connection as soon as they have sent the request, but still read the
      * response.
      */
-    private static final long MAX_HALF_CLOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    static final long MAX_HALF_CLOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Map<Api, ApiAdvice> advices = new EnumMap<>(Api.class);
     private final RequestObserver observer;

@@ -10,6 +10,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ public final class ApiRequest implements Caller {
     private final AtomicLong reservedBytes = new AtomicLong();
     private volatile boolean hasSlot;
     private volatile boolean interrupted;
+    private volatile BooleanSupplier givenUp = () -> false;
     private byte @Nullable [] decodedBody;
 
     /** Names and values in turn. */
@@ -243,6 +245,16 @@ public final class ApiRequest implements Caller {
     @Override
     public boolean isConnected() {
         return !interrupted && exchange.isConnected();
+    }
+
+    @Override
+    public boolean hasGivenUp() {
+        return givenUp.getAsBoolean();
+    }
+
+    /** Decides {@link #hasGivenUp}, which needs more than the connection's state. */
+    public void givenUpWhen(BooleanSupplier condition) {
+        givenUp = condition;
     }
 
     /** Ends a long poll as if the client had left. The client still gets the response. */

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.message.ReceiptHandleCodec.Content;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,24 @@ class ReceiptHandleCodecTest {
                     .as("byte %d", i)
                     .isEmpty();
         }
+    }
+
+    @Test
+    void aHandleWithoutANoteKeepsTheFormatOfEarlierReleases() {
+        assertThat(codec.encodeHex(RECEIPT))
+                .isEqualTo(
+                        "0000000000000001000000020000000300000000000000040000000000000005000000060000000000000007000000000000000867726f757030ef211b78483a055949bbed");
+    }
+
+    @Test
+    void aNoteLeavesTheReceiptUnchanged() {
+        byte[] note = new byte[255];
+        note[254] = 1;
+
+        Content content = codec.decodeWithNote(codec.encode(RECEIPT, note)).orElseThrow();
+
+        assertThat(content.receipt()).isEqualTo(RECEIPT);
+        assertThat(content.note()).isEqualTo(note);
     }
 
     @Test

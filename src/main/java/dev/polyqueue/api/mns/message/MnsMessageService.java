@@ -14,7 +14,6 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
-import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
@@ -187,14 +186,7 @@ public class MnsMessageService {
 
     public CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(
             Queue queue, String handle, Duration timeout) {
-        VisibilityChange change = new VisibilityChange(receiptProcessor.read(handle), timeout.toMillis());
-        return receiptProcessor.changeVisibility(queue, List.of(change)).thenApply(settled -> {
-            Receipt receipt = settled.get(0).receipt();
-            if (receipt == null) {
-                throw MnsErrors.noMessage();
-            }
-            return new ChangeMessageVisibilityResponse(receiptProcessor.handle(receipt), receipt.visibleAt());
-        });
+        return receiptProcessor.changeVisibility(queue, handle, timeout);
     }
 
     public CompletableFuture<Void> delete(Queue queue, String handle) {

@@ -5,6 +5,7 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptHandleCodec;
+import dev.polyqueue.engine.message.ReceiptHandleCodec.Content;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
@@ -12,6 +13,7 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +48,11 @@ class MnsReceiptProcessor {
      * Returns the receipt handle: the ID of the message, a hyphen and padded, URL-safe Base64 (contract section 3.2).
      */
     String handle(Receipt receipt) {
-        String encoded = handleCodec.encode(receipt);
+        return handle(receipt, new byte[0]);
+    }
+
+    private String handle(Receipt receipt, byte[] note) {
+        String encoded = handleCodec.encode(receipt, note);
         return Ids.ofMessage(receipt.id()) + "-" + encoded + "=".repeat(Math.floorMod(-encoded.length(), 4));
     }
 
@@ -56,13 +62,18 @@ class MnsReceiptProcessor {
      * @throws MnsException if the handle is malformed or not from this server
      */
     Receipt read(String handle) {
+        return contentOf(handle).receipt();
+    }
+
+    private Content contentOf(String handle) {
         Matcher form = FORM.matcher(handle);
         if (!form.matches()) {
             throw MnsErrors.receiptHandle();
         }
         return handleCodec
-                .decode(form.group(1))
-                .filter(receipt -> handle.startsWith(Ids.ofMessage(receipt.id())))
+                .decodeWithNote(form.group(1))
+                .filter(content ->
+                        handle.startsWith(Ids.ofMessage(content.receipt().id())))
                 .orElseThrow(MnsErrors::noMessage);
     }
 
@@ -70,12 +81,28 @@ class MnsReceiptProcessor {
         return settle(queue, receipts, receipt -> receipt, (items, rule) -> messages.delete(queue, items, rule));
     }
 
-    CompletableFuture<List<Settled>> changeVisibility(Queue queue, List<VisibilityChange> changes) {
+    /** Hides a message for a new timeout, or fails with {@code MessageNotExist}. */
+    CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(Queue queue, String handle, Duration timeout) {
+        Content old = contentOf(handle);
+        boolean frozen = clocks.isFrozen(queue.account());
+        long now = clocks.now(queue.account());
+        UsedTimes used = new UsedTimes(frozen ? old.note() : new byte[0]);
+        if (frozen) {
+            used.add(old.receipt().visibleAt(), now);
+        }
+        VisibilityChange change = new VisibilityChange(old.receipt(), used.nextUnused(now + timeout.toMillis()) - now);
         return settle(
-                queue,
-                changes,
-                VisibilityChange::receipt,
-                (items, rule) -> messages.changeVisibility(queue, items, rule));
+                        queue,
+                        List.of(change),
+                        VisibilityChange::receipt,
+                        (items, rule) -> messages.changeVisibility(queue, items, rule))
+                .thenApply(settled -> {
+                    Receipt receipt = settled.get(0).receipt();
+                    if (receipt == null) {
+                        throw MnsErrors.noMessage();
+                    }
+                    return new ChangeMessageVisibilityResponse(handle(receipt, used.pack()), receipt.visibleAt());
+                });
     }
 
     /**

@@ -10,10 +10,21 @@ import java.util.function.Function;
 final class CallbackJob<T> extends MessageJob<T> {
 
     private final Function<CallbackJob<T>, T> statements;
+    private final long countsReceivesOf;
 
     CallbackJob(long queueId, Function<CallbackJob<T>, T> statements) {
+        this(queueId, NO_QUEUE, statements);
+    }
+
+    CallbackJob(long queueId, long countsReceivesOf, Function<CallbackJob<T>, T> statements) {
         super(queueId);
+        this.countsReceivesOf = countsReceivesOf;
         this.statements = statements;
+    }
+
+    @Override
+    long countsReceivesOf() {
+        return countsReceivesOf;
     }
 
     void run() {

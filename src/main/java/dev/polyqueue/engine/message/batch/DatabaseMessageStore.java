@@ -69,6 +69,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final MessageObserver observer;
     private final MemoryBudget memory;
     private final ClockRegistry clocks;
+    private final TakeBackService takeBacks;
 
     DatabaseMessageStore(
             MessageWriter writer,
@@ -83,7 +84,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             CommitOrder commitOrder,
             MessageObserver observer,
             MemoryBudget memory,
-            ClockRegistry clocks) {
+            ClockRegistry clocks,
+            TakeBackService takeBacks) {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
@@ -97,6 +99,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.observer = observer;
         this.memory = memory;
         this.clocks = clocks;
+        this.takeBacks = takeBacks;
     }
 
     @Override
@@ -115,22 +118,33 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             ConsumerGroup consumerGroup,
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
-        Supplier<ClaimJob> jobs = () -> new ClaimJob(queue.id(), request, onCommit, observer);
+        Supplier<ClaimJob> jobs = () -> new ClaimJob(
+                queue.id(), request, onCommit, observer, claimed -> takeBacks.submitUnreported(queue, claimed));
         return dueDeadLetters
                 .moveDueInto(queue, consumerGroup)
-                .thenCompose(moved -> claimWithRetries(jobs, CLAIM_ATTEMPTS));
+                .thenCompose(moved -> claimWithRetries(jobs.get(), jobs, CLAIM_ATTEMPTS));
     }
 
-    /** Submits a claim, and tries again after a pause if it {@linkplain ClaimResult#isStalled stalled}. */
-    private CompletableFuture<ClaimResult> claimWithRetries(Supplier<ClaimJob> jobs, int attemptsLeft) {
-        ClaimJob job = jobs.get();
+    /**
+     * Submits a claim, and tries again after a pause if it {@linkplain ClaimResult#isStalled stalled}.
+     *
+     * <p>A server that keeps sending to a FIFO message group holds its lock almost all the time. So a claim that is
+     * {@linkplain ClaimResult#lockedOut locked out} tries once more, after waiting for its turn as a send would.
+     */
+    private CompletableFuture<ClaimResult> claimWithRetries(ClaimJob job, Supplier<ClaimJob> jobs, int attemptsLeft) {
         return writer.submit(job).thenCompose(result -> {
+            if (result.lockedOut() && attemptsLeft == CLAIM_ATTEMPTS) {
+                return claimWithRetries(
+                        jobs.get().inTurn(job.requiredRequest().consumerGroup()), jobs, attemptsLeft - 1);
+            }
             if (!job.isStalled(result)) {
                 return CompletableFuture.completedFuture(result);
             }
             return attemptsLeft == 1
                     ? CompletableFuture.failedFuture(new OverloadedException())
-                    : job.future().thenComposeAsync(nothing -> claimWithRetries(jobs, attemptsLeft - 1), RETRY_PAUSE);
+                    : job.future()
+                            .thenComposeAsync(
+                                    nothing -> claimWithRetries(jobs.get(), jobs, attemptsLeft - 1), RETRY_PAUSE);
         });
     }
 
@@ -138,6 +152,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     public CompletableFuture<Attempt> repeatAttempt(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
         return writer.submit(new CallbackJob<Attempt>(
+                queue.id(),
                 queue.id(),
                 job -> attempts.repeat(
                         queue.id(),
@@ -166,6 +181,9 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
+        if (changes.stream().anyMatch(VisibilityChange::takesBackReceive)) {
+            return takeBacks.submit(new TakeBack(queue, changes, rule, onCommit));
+        }
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
         return writer.submit(new SettleJob(queue, receipts, changes, rule, onCommit));
     }

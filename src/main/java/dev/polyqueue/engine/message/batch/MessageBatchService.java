@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.message.store.ClaimBudget;
@@ -49,6 +50,7 @@ class MessageBatchService {
     private final DiskSpace disk;
     private final LockTimeout lockTimeout;
     private final CommitOrder commitOrder;
+    private final TakeBackRegistry owed;
 
     MessageBatchService(
             StandardMessageProcessor standard,
@@ -58,7 +60,8 @@ class MessageBatchService {
             MemoryBudget memory,
             DiskSpace disk,
             LockTimeout lockTimeout,
-            CommitOrder commitOrder) {
+            CommitOrder commitOrder,
+            TakeBackRegistry owed) {
         this.standard = standard;
         this.fifo = fifo;
         this.active = active;
@@ -67,11 +70,12 @@ class MessageBatchService {
         this.disk = disk;
         this.lockTimeout = lockTimeout;
         this.commitOrder = commitOrder;
+        this.owed = owed;
     }
 
     /**
      * Runs the jobs and sets their results, in this order: joint writes, sends, visibility changes, deletions, claims.
-     * Jobs of one kind share their statements.
+     * Jobs of one kind share their statements. Owed take-backs join the visibility changes.
      *
      * <p>Claims come last, so that they find what the batch has made visible, and so that the transaction waits for no
      * lock while it holds theirs.
@@ -80,22 +84,25 @@ class MessageBatchService {
     void execute(Batch<MessageJob<?>> batch) {
         lockTimeout.applyTo(batch);
         List<SendJob> sends = batch.jobs(SendJob.class);
-        List<SettleJob> settles = batch.jobs(SettleJob.class);
+        List<ClaimJob> claims = batch.jobs(ClaimJob.class);
+        List<MessageGroupKey> turns =
+                claims.stream().flatMap(ClaimJob::takeTurn).toList();
+        List<SettleJob> settles = new ArrayList<>(owed.prepareFor(batch.jobs()));
+        settles.addAll(batch.jobs(SettleJob.class));
         commitOrder.afterCommit(() -> Stream.of(
                         sends, filter(settles, job -> !job.deletes()), filter(settles, SettleJob::deletes))
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
-        write(sends, settles);
+        write(sends, settles, turns);
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
-        List<ClaimJob> claims = batch.jobs(ClaimJob.class);
         claim(claims);
         if (!claims.isEmpty()) { // only now, because the dead letters that they have received must be reported first
             commitOrder.afterCommit(() -> claims.forEach(ClaimJob::report));
         }
     }
 
-    private void write(List<SendJob> sends, List<SettleJob> settles) {
+    private void write(List<SendJob> sends, List<SettleJob> settles, List<MessageGroupKey> turns) {
         if (!sends.isEmpty()) {
             disk.require(sends.stream().mapToLong(SendJob::bytes).sum());
         }
@@ -110,7 +117,8 @@ class MessageBatchService {
         Iterator<SentMessage> toFifo = writeFifo(
                         filter(queues, Queue::isFifo),
                         filter(messages, message -> message.queue().isFifo()),
-                        filter(settles, SettleJob::isFifo))
+                        filter(settles, SettleJob::isFifo),
+                        turns)
                 .iterator();
         for (SendJob job : sends) {
             List<SentMessage> sent = new ArrayList<>(job.messages.size());
@@ -147,11 +155,12 @@ class MessageBatchService {
         return sent;
     }
 
-    private List<SentMessage> writeFifo(List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles) {
+    private List<SentMessage> writeFifo(
+            List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles, List<MessageGroupKey> turns) {
+        Stream<MessageGroupKey> settled =
+                settles.stream().flatMap(job -> job.receipts.stream()).map(MessageGroupKey::of);
         MessageGroupLocks locks = fifo.lock(
-                queues,
-                messages,
-                settles.stream().flatMap(job -> job.receipts.stream()).toList());
+                queues, messages, Stream.concat(settled, turns.stream()).toList());
         Times times = clocks.times();
         List<SentMessage> sent =
                 messages.isEmpty() ? List.of() : inChunks(messages, chunk -> fifo.send(locks, chunk, times));

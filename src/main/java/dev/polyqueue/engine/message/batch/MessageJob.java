@@ -11,10 +11,17 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class MessageJob<T> extends Job<T> {
 
+    static final long NO_QUEUE = Long.MIN_VALUE;
+
     private @Nullable Reservation memory;
 
     MessageJob(long queueId) {
         super(queueId);
+    }
+
+    /** The queue whose receive counts the job acts on, so that its owed take-backs must run first. */
+    long countsReceivesOf() {
+        return NO_QUEUE;
     }
 
     /** Reports the result to observers. Called after the commit, in commit order. */

@@ -57,6 +57,10 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
         return job.future();
     }
 
+    boolean isClosed() {
+        return batches.isClosed();
+    }
+
     private int writerOf(long queueId) {
         int thread = Math.floorMod(Math.floorDiv(queueId, affinity.nodes()), threadsPerNode);
         return affinity.nodeOf(queueId) * threadsPerNode + thread;
@@ -67,8 +71,8 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
     }
 
     @Override
-    public CompletableFuture<Integer> write(long queueId, IntSupplier statements) {
-        return submit(new CallbackJob<>(queueId, job -> statements.getAsInt()));
+    public CompletableFuture<Integer> write(long queueId, long sourceQueueId, IntSupplier statements) {
+        return submit(new CallbackJob<>(queueId, sourceQueueId, job -> statements.getAsInt()));
     }
 
     /**

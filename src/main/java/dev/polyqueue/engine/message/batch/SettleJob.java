@@ -62,7 +62,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
                                 now));
     }
 
-    /** A released OCI message keeps its place in its channel, even if its receive is taken back under another rule. */
+    /** A released OCI message keeps its place in its channel, even if its receive is taken back. */
     private boolean keepsPosition(VisibilityChange change) {
         return rule == ReceiptRule.LATEST || change.takesBackInChannel(queue);
     }

@@ -2,15 +2,18 @@ package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.deadletter.ExhaustedMessage;
 import dev.polyqueue.engine.message.deadletter.LockResult;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Claimed;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.ChannelState;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository.ReadyGroups;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.WatermarkCache;
@@ -77,15 +80,25 @@ final class FifoClaim {
 
     private ClaimResult fromAnyGroup(Scan scan) {
         int wanted = inChannels() ? request.limits().length : request.total();
-        List<Ready> ready = messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, wanted));
-        if (ready.isEmpty()) {
+        ReadyGroups ready = messageGroups
+                .lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, wanted))
+                .orElse(null);
+        if (ready == null) {
             scan.foundNothing(now);
             return ClaimResult.empty(request);
         }
-        scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
-        Plan plan = carryOut(ready, () -> messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS));
+        scan.found(ready.oldestReadyAt(), ready.oldestSequence(), now);
+        if (ready.locked().isEmpty()) {
+            return ClaimResult.empty(request).asLockedOut();
+        }
+        Plan plan = carryOut(
+                ready.locked(),
+                () -> messageGroups
+                        .lockReady(request, scan, now, MAX_MESSAGE_GROUPS)
+                        .orElse(ready)
+                        .locked());
         long expiredUntil = request.queue().expiredUntil(now);
-        if (!plan.expired.isEmpty() && plan.ready.get(0).readyAt() > expiredUntil) {
+        if (!plan.expired.isEmpty() && ready.oldestReadyAt() > expiredUntil) {
             scan.found(expiredUntil, 0, now); // where groups with more expired messages are now
         }
         return result(plan, !mayHaveMoreGroups(plan.ready));
@@ -99,7 +112,7 @@ final class FifoClaim {
         }
         Ready locked = state.locked();
         if (locked == null) {
-            return state.busy() ? ClaimResult.CHANNEL_BUSY : ClaimResult.STALLED;
+            return state.busy() ? ClaimResult.CHANNEL_BUSY : ClaimResult.STALLED.asLockedOut();
         }
         Plan plan = carryOut(List.of(locked), () -> List.of(locked));
         return result(plan, plan.headsByReceiver.isEmpty());
@@ -135,7 +148,8 @@ final class FifoClaim {
         while (nothingLeft && !plan.stopped() && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), plan.exhausted.size(), false);
+        return new ClaimResult(
+                deliveriesByReceiver, plan.bytes, ids(plan.expired), plan.exhausted.size(), false, false);
     }
 
     /**
@@ -162,18 +176,25 @@ final class FifoClaim {
 
     private void claim(Plan plan) {
         List<Head> heads = plan.headsByReceiver.stream().flatMap(List::stream).toList();
-        Map<Long, FifoRow> claimed = new HashMap<>();
+        Map<Long, Claimed> claimed = new HashMap<>();
         messageGroups.setHeads(plan.visited);
-        deliveries.claim(heads, now, this::hiddenUntil).forEach(row -> claimed.put(row.id(), row));
+        deliveries
+                .claim(heads, now, this::hiddenUntil)
+                .forEach(each -> claimed.put(each.row().id(), each));
         for (List<Head> forReceiver : plan.headsByReceiver) {
             int bucket = inChannels()
                     ? Channel.named(forReceiver.get(0).key().messageGroup()).bucket()
                     : Buckets.DEFAULT;
             deliveriesByReceiver.add(forReceiver.stream()
-                    .map(head -> Objects.requireNonNull(claimed.get(head.id())))
-                    .map(row -> request.delivery(row.message(), bucket, row.receiveCount(), row.firstReceivedAt(), now))
+                    .map(head -> delivery(head, bucket, Objects.requireNonNull(claimed.get(head.id()))))
                     .toList());
         }
+    }
+
+    private Delivery delivery(Head head, int bucket, Claimed claimed) {
+        FifoRow row = claimed.row();
+        ClaimTrace trace = new ClaimTrace(claimed.transactionId(), bucket, head.visibleAt(), null);
+        return request.delivery(row.message(), bucket, row.receiveCount(), row.firstReceivedAt(), now, trace);
     }
 
     /** A peek is stored like a release. Otherwise, a server whose time is just behind would find the channel busy. */

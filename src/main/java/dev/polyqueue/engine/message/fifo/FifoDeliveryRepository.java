@@ -17,6 +17,7 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PurgeStep;
+import dev.polyqueue.engine.message.store.RowVersion;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -116,7 +117,8 @@ public class FifoDeliveryRepository {
                  AS key(queue_id, consumer_group_id, message_group, sequence, hidden_until)
             WHERE ${fifoMessageIsAt(key)}
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
-                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body
+                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body,
+                      message.xmin AS transaction_id
             """);
 
     /**
@@ -166,7 +168,7 @@ public class FifoDeliveryRepository {
 
     private static final String EXISTING = MessageSql.expand("""
             SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
-                   message.visible_at, message.receive_count
+                   message.visible_at, message.receive_count, message.xmin AS transaction_id
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON ${fifoMessageIsAt(key)}
@@ -199,8 +201,8 @@ public class FifoDeliveryRepository {
               LIMIT :limit))
             """);
 
-    /** @param visibleAt epoch milliseconds */
-    record Visibility(long visibleAt, int receiveCount) {}
+    /** A message after its claim, with the ID of the claim's transaction. */
+    record Claimed(FifoRow row, long transactionId) {}
 
     /**
      * The message that was accepted with a deduplication ID.
@@ -394,8 +396,8 @@ public class FifoDeliveryRepository {
     }
 
     /** Hides messages, raises their receive count, and returns them in any order. */
-    List<FifoRow> claim(List<Head> heads, long now, ToLongFunction<Head> hiddenUntil) {
-        List<FifoRow> claimed = new ArrayList<>();
+    List<Claimed> claim(List<Head> heads, long now, ToLongFunction<Head> hiddenUntil) {
+        List<Claimed> claimed = new ArrayList<>();
         for (QueuePartition<Head> part :
                 distribution.split(heads, head -> head.key().queueId())) {
             claimed.addAll(withKeys(
@@ -403,7 +405,7 @@ public class FifoDeliveryRepository {
                             part.rows().stream().map(Head::key).toList())
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
                     .param("now", now)
-                    .query(FifoRow::read)
+                    .query((row, n) -> new Claimed(FifoRow.read(row, n), row.getLong("transaction_id")))
                     .list());
         }
         return claimed;
@@ -479,11 +481,11 @@ public class FifoDeliveryRepository {
     }
 
     /** Finds the messages that exist, in flight or not. */
-    Map<FifoKey, Visibility> existing(List<FifoKey> keys) {
-        Map<FifoKey, Visibility> existing = new HashMap<>();
+    Map<FifoKey, RowVersion> existing(List<FifoKey> keys) {
+        Map<FifoKey, RowVersion> existing = new HashMap<>();
         for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
             withKeys(EXISTING, part).query(row -> {
-                existing.put(readKey(row), new Visibility(row.getLong("visible_at"), row.getInt("receive_count")));
+                existing.put(readKey(row), RowVersion.read(row));
             });
         }
         return existing;
@@ -510,7 +512,11 @@ public class FifoDeliveryRepository {
                 .param("visibleAt", longs(rows, each -> Received.of(each).visibleAt()))
                 .param(
                         "hiddenAfter",
-                        longs(rows, each -> each.rule() == ReceiptRule.LATEST ? Long.MIN_VALUE : each.now()));
+                        longs(
+                                rows,
+                                each -> each.rule() == ReceiptRule.LATEST || each.takesBackReceive()
+                                        ? Long.MIN_VALUE
+                                        : each.now()));
     }
 
     private StatementSpec withKeys(String sql, QueuePartition<FifoKey> part) {

@@ -7,12 +7,13 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
-import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Visibility;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.RowVersion;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.message.store.WatermarkCache;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
@@ -20,6 +21,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.time.UniqueIdGenerator;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -62,19 +64,39 @@ public class FifoMessageProcessor {
      * Locks the message groups of everything that the transaction is going to send and settle.
      *
      * @param queues the queues of the messages, and others whose settings decided where the messages go
+     * @param others the message groups that are not appended to
      * @throws QueueChangedException if one of the queues is outdated; the transaction must then roll back
      */
-    public MessageGroupLocks lock(List<Queue> queues, List<RoutedMessage> messages, List<Receipt> receipts) {
+    public MessageGroupLocks lock(List<Queue> queues, List<RoutedMessage> messages, List<MessageGroupKey> others) {
         List<MessageGroupKey> appending =
                 messages.stream().map(MessageGroupKey::of).toList();
-        MessageGroupLocks locks = messageGroups.lock(
-                appending, receipts.stream().map(MessageGroupKey::of).toList());
+        MessageGroupLocks locks = messageGroups.lock(appending, others);
         if (!messages.stream().allMatch(message -> locks.confirms(message.queue()))) {
             throw new QueueChangedException();
         }
         active.requireCurrent(
                 queues.stream().filter(queue -> !locks.confirms(queue)).toList());
         return locks;
+    }
+
+    /**
+     * Locks the message groups of take-backs, which waits for a commit whose outcome is unknown. Returns the messages
+     * that still exist, by their receipts.
+     */
+    public Map<Receipt, RowVersion> lockForTakeBack(List<VisibilityChange> takeBacks) {
+        List<Receipt> receipts =
+                takeBacks.stream().map(VisibilityChange::receipt).toList();
+        messageGroups.lock(receipts.stream().map(MessageGroupKey::of).toList());
+        Map<FifoKey, RowVersion> rows =
+                deliveries.existing(receipts.stream().map(FifoKey::of).toList());
+        Map<Receipt, RowVersion> found = new HashMap<>();
+        for (Receipt receipt : receipts) {
+            RowVersion row = rows.get(FifoKey.of(receipt));
+            if (row != null) {
+                found.put(receipt, row);
+            }
+        }
+        return found;
     }
 
     /**
@@ -132,11 +154,12 @@ public class FifoMessageProcessor {
                     .merge(Received.of(each), each, (first, last) -> isOnce(last) ? first : last);
             times.put(MessageGroupKey.of(each.receipt()), each.now());
         }
-        Map<FifoKey, Visibility> before = deliveries.existing(settlements.stream()
-                .filter(each ->
-                        each.rule() == ReceiptRule.LATEST && each.receipt().visibleAt() <= each.now())
+        Map<FifoKey, RowVersion> before = deliveries.existing(settlements.stream()
+                .filter(each -> each.rule() == ReceiptRule.LATEST
+                        && (!each.deletes() || each.receipt().visibleAt() <= each.now()))
                 .map(each -> FifoKey.of(each.receipt()))
                 .toList()); // these can succeed although they are late
+        refuseSecondHolders(changes.values(), before);
         Map<Received, Long> hidden = deliveries.hideReceived(changes.values(), Settlement::hiddenUntil);
         Set<Received> deleted = deliveries.deleteReceived(deletions.values());
         messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)));
@@ -158,17 +181,39 @@ public class FifoMessageProcessor {
                 missed.add(received.key());
             }
         }
-        Map<FifoKey, Visibility> existing = deliveries.existing(missed);
+        Map<FifoKey, RowVersion> existing = deliveries.existing(missed);
         return settlements.stream()
                 .map(each -> done.getOrDefault(each, refused(each, existing.get(FifoKey.of(each.receipt())))))
                 .toList();
     }
 
-    private static Settled refused(Settlement settlement, @Nullable Visibility row) {
+    /** Removes the changes that would hide a visible message again while another receive holds its message group. */
+    private void refuseSecondHolders(Collection<Settlement> changes, Map<FifoKey, RowVersion> before) {
+        Map<MessageGroupKey, Long> heldSince = new HashMap<>(); // by earlier changes of this batch
+        changes.removeIf(change -> {
+            Receipt receipt = change.receipt();
+            if (!returnsToFlight(change, before.get(FifoKey.of(receipt)))) {
+                return false;
+            }
+            return messageGroups.hasOtherHolder(receipt, change.now())
+                    || heldSince.computeIfAbsent(MessageGroupKey.of(receipt), free -> receipt.receivedAt())
+                            != receipt.receivedAt();
+        });
+    }
+
+    private static boolean returnsToFlight(Settlement change, @Nullable RowVersion row) {
+        return row != null
+                && row.receiveCount() > 0
+                && row.receiveCount() == change.receipt().receiveCount()
+                && row.visibleAt() <= change.now()
+                && change.hiddenUntil() > change.now();
+    }
+
+    private static Settled refused(Settlement settlement, @Nullable RowVersion row) {
         return row == null ? Settled.GONE : Settled.STALE.withLate(isLate(settlement, row));
     }
 
-    private static boolean isLate(Settlement settlement, @Nullable Visibility row) {
+    private static boolean isLate(Settlement settlement, @Nullable RowVersion row) {
         return row != null && settlement.isLate(row.visibleAt(), row.receiveCount());
     }
 

@@ -8,6 +8,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
@@ -16,6 +17,7 @@ import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +113,15 @@ public class MessageGroupRepository {
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
+    /** A fragment of {@link #LOCK_READY}: the group {@code ready} has a message for the claim. */
+    private static final String IS_READY = """
+            queue_id = :queueId AND consumer_group_id = :consumerGroupId
+            AND ready_at <= :now AND ${hasMessages(ready_at)}
+            AND (:maxReceives = ${anyReceives} OR :maxReceives > coalesce((
+              SELECT receive_count - previous_receives FROM fifo_delivery
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = ready.message_group AND sequence = ready.first_sequence), 0))""";
+
     /**
      * The start of a claim on a FIFO queue: locks the message groups whose first message has been visible for longest.
      * Other claims skip these groups, so two servers never receive from the same one. Before the commit, the claim
@@ -118,21 +129,25 @@ public class MessageGroupRepository {
      *
      * <p>The scan starts at the watermark. It finds nothing in a consumer group that was purged or deleted. While the
      * dead-letter queue cannot be reached, it skips the groups whose first message is exhausted.
+     *
+     * <p>It first finds the oldest ready group without a lock. So if others have locked all ready groups, it returns
+     * one row without a group, where an idle queue returns none.
      */
-    private static final String LOCK_READY = MessageSql.expand("""
+    private static final String LOCK_READY =
+            MessageSql.expand("""
             ${holdShard}
-            SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group AS ready
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-              AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence)
-              AND ready_at <= :now AND ${hasMessages(ready_at)}
-              AND EXISTS (SELECT 1 FROM active_consumer_group
-                          WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
-              AND (:maxReceives = ${anyReceives} OR :maxReceives > coalesce((
-                SELECT receive_count - previous_receives FROM fifo_delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                  AND message_group = ready.message_group AND sequence = ready.first_sequence), 0))
-            ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
-            """, Map.of("anyReceives", ClaimRequest.ANY_RECEIVES));
+            SELECT oldest.ready_at AS oldest_ready_at, oldest.first_sequence AS oldest_sequence, locked.*
+            FROM (
+              SELECT ready_at, first_sequence FROM fifo_message_group AS ready
+              WHERE ${isReady} AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence)
+                AND EXISTS (SELECT 1 FROM active_consumer_group
+                            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+              ORDER BY ready_at, first_sequence LIMIT 1) AS oldest
+            LEFT JOIN LATERAL (
+              SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group AS ready
+              WHERE ${isReady} AND (ready_at, first_sequence) >= (oldest.ready_at, oldest.first_sequence)
+              ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED) AS locked ON true
+            """, Map.of("isReady", IS_READY, "anyReceives", ClaimRequest.ANY_RECEIVES));
 
     /**
      * Replaces {@link #LOCK_READY} if the receivers name a channel. It returns no row if the channel is empty. If it
@@ -164,6 +179,27 @@ public class MessageGroupRepository {
                 AND version = channel.version AND NOT channel.busy
               FOR UPDATE SKIP LOCKED) AS locked ON true
             """);
+
+    /**
+     * Whether hiding a visible message again could give its locked channel a second holder. Every receive begins with
+     * the first message, so messages with the same receive count come from the same receive. That does not hold for
+     * dead letters, which can arrive in front of others.
+     *
+     * <p>A message whose attempt the console has restored would not keep its channel busy, so it is refused too.
+     */
+    private static final String HAS_OTHER_HOLDER = """
+            SELECT (
+              SELECT bool_or(CASE WHEN sequence = :sequence THEN receive_count = previous_receives
+                                  ELSE receive_count > previous_receives AND visible_at > :now
+                                       AND (receive_count <> :receives OR previous_receives > 0) END)
+              FROM fifo_delivery
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+                AND sequence BETWEEN latest.first_sequence AND latest.last_sequence) AS held
+            FROM (
+              SELECT first_sequence, last_sequence FROM fifo_message_group
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+              ORDER BY version DESC LIMIT 1) AS latest
+            """;
 
     /**
      * Stores the first message of locked message groups. The caller passes the version that it has locked, so an
@@ -247,6 +283,14 @@ public class MessageGroupRepository {
      * @param firstSequence the sequence number of the first message
      */
     record Ready(MessageGroupKey group, long version, long readyAt, long firstSequence) {}
+
+    /**
+     * The result of {@link #lockReady}.
+     *
+     * @param oldestReadyAt with {@code oldestSequence}, the position of the oldest ready group, whoever has locked it
+     * @param locked empty if other transactions have locked all ready groups
+     */
+    record ReadyGroups(long oldestReadyAt, long oldestSequence, List<Ready> locked) {}
 
     /**
      * A FIFO channel that has messages.
@@ -362,9 +406,12 @@ public class MessageGroupRepository {
 
     /**
      * Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first.
+     * Returns empty if no group is ready.
      */
-    List<Ready> lockReady(ClaimRequest request, Scan scan, long now, int limit) {
-        return jdbc.sql(LOCK_READY)
+    Optional<ReadyGroups> lockReady(ClaimRequest request, Scan scan, long now, int limit) {
+        List<Ready> locked = new ArrayList<>();
+        return jdbc
+                .sql(LOCK_READY)
                 .param("queueId", request.queue().id())
                 .param("consumerGroupId", request.consumerGroup().id())
                 .param("startReadyAt", scan.startVisibleAt())
@@ -372,8 +419,29 @@ public class MessageGroupRepository {
                 .param("maxReceives", request.maxReceives())
                 .param("now", now)
                 .param("limit", limit)
-                .query((row, n) -> ready(request, row))
-                .list();
+                .query((row, n) -> {
+                    if (row.getString("message_group") != null) {
+                        locked.add(ready(request, row));
+                    }
+                    return new ReadyGroups(row.getLong("oldest_ready_at"), row.getLong("oldest_sequence"), locked);
+                })
+                .list()
+                .stream()
+                .findFirst();
+    }
+
+    /** See {@link #HAS_OTHER_HOLDER}. */
+    boolean hasOtherHolder(Receipt receipt, long now) {
+        return jdbc.sql(HAS_OTHER_HOLDER)
+                .param("queueId", receipt.queueId())
+                .param("consumerGroupId", receipt.consumerGroupId())
+                .param("messageGroup", receipt.messageGroup())
+                .param("sequence", receipt.id())
+                .param("receives", receipt.receiveCount())
+                .param("now", now)
+                .query((row, n) -> row.getBoolean("held"))
+                .optional()
+                .orElse(false);
     }
 
     /** Locks a FIFO channel unless it is busy, and does not wait. Returns empty if it has no messages. */

@@ -44,6 +44,17 @@ class ReceiveAttemptRepository {
             """;
 
     /**
+     * Makes an attempt expire, unless a later receive has reused its ID. It is an insert so that it waits for a
+     * {@link #SAVE} whose commit is still running.
+     */
+    private static final String FORGET = """
+            INSERT INTO receive_attempt AS known (queue_id, consumer_group_id, attempt_id, expires_at, receipts)
+            VALUES (:queueId, :consumerGroupId, :attemptId, 0, :receipts)
+            ON CONFLICT (consumer_group_id, attempt_id, queue_id) DO UPDATE
+              SET expires_at = 0 WHERE known.receipts = EXCLUDED.receipts
+            """;
+
+    /**
      * Reads the messages of an earlier receive, in its order. A message is missing if it was deleted, received again or
      * hidden for another time. If the messages together are too large, only their total size is returned.
      */
@@ -91,6 +102,15 @@ class ReceiveAttemptRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("expiresAt", now + KEPT_MILLIS)
+                .param("receipts", pack(attempt))
+                .update();
+    }
+
+    void forget(long queueId, int consumerGroupId, String attemptId, Stored attempt) {
+        jdbc.sql(FORGET)
+                .param("queueId", queueId)
+                .param("consumerGroupId", consumerGroupId)
+                .param("attemptId", attemptId)
                 .param("receipts", pack(attempt))
                 .update();
     }

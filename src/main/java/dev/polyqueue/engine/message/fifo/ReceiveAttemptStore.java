@@ -34,6 +34,12 @@ public class ReceiveAttemptStore {
                 queueId, consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
     }
 
+    /** Undoes {@link #remember} for a receive that is taken back, so that repeating the attempt is a new receive. */
+    public void forget(String attemptId, List<Receipt> receipts) {
+        Receipt first = receipts.get(0);
+        attempts.forget(first.queueId(), first.consumerGroupId(), attemptId, new Stored(first.visibleAt(), receipts));
+    }
+
     /**
      * Finds what an earlier receive has returned, and hides it again if that is still possible.
      *

@@ -94,7 +94,15 @@ public final class ReceiverRegistry implements QueueListener {
         this.wakeupNotifier = wakeupNotifier;
         this.clocks = clocks;
         this.context = new WaitList.Context(
-                queues, store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining);
+                queues,
+                store,
+                deliveryStore,
+                observer,
+                alarms,
+                clocks,
+                paused::containsKey,
+                () -> draining,
+                this::wake);
         clocks.onChange(changed ->
                 all().filter(list -> changed.test(list.queue().account())).forEach(WaitList::wake));
         wakeupNotifier.onMessagesAvailable(this::onNotification);

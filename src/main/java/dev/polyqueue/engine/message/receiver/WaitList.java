@@ -88,7 +88,14 @@ final class WaitList {
             AlarmScheduler alarms,
             ClockRegistry clocks,
             Predicate<String> isPaused,
-            BooleanSupplier isDraining) {}
+            BooleanSupplier isDraining,
+            Waker waker) {}
+
+    /** See {@link ReceiverRegistry#wake}. */
+    @FunctionalInterface
+    interface Waker {
+        void wake(Queue queue, ConsumerGroup consumerGroup, long since);
+    }
 
     /**
      * A claim that is waiting for its turn or running.
@@ -333,24 +340,33 @@ final class WaitList {
         }
     }
 
-    /** If the receive was canceled meanwhile, its messages become visible again. */
+    /**
+     * If the receive was canceled or its client has left meanwhile, its messages become visible again. That is decided
+     * here, before the writer's next batch, which could dead-letter them if the claim has outlasted their timeout.
+     */
     private void answer(Receiver receiver, List<Delivery> deliveries) {
         synchronized (this) {
             receivers.remove(receiver);
             deliveredCount += deliveries.size();
         }
         wakeAlarm.setNoLaterThan(deliveries.get(0).receipt().visibleAt());
+        if (!deliveries.get(0).alwaysCounts() && receiver.request.caller().hasGivenUp()) {
+            receiver.answer.complete(List.of());
+        }
         if (!receiver.answer.complete(deliveries)) {
-            long since = clock.now();
-            Release release = Release.of(deliveries, ReceiptRule.IN_FLIGHT, true, since);
+            Release release = Release.of(deliveries, ReceiptRule.IN_FLIGHT, true);
             Queue from = queue;
+            long since = release.changes().stream()
+                    .mapToLong(change -> change.releasedTo(from, clock.now()))
+                    .min()
+                    .orElseThrow();
             CompletableFuture<?> released = context.deliveryStore
                     .changeVisibility(
                             from,
                             release.changes(),
                             release.rule(),
                             settled -> context.observer.visibilityChanged(from, release.changes(), settled))
-                    .thenRun(() -> wake(since));
+                    .thenRun(() -> context.waker.wake(from, consumerGroup(from), since));
             failures.watch(released, "Cannot make undelivered messages visible again");
         }
     }

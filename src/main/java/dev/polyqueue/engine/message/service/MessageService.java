@@ -198,13 +198,27 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 });
     }
 
-    private CompletableFuture<List<Delivery>> remember(Receive receive, String attemptId, List<Delivery> deliveries) {
-        if (deliveries.isEmpty()) {
-            return CompletableFuture.completedFuture(deliveries);
+    private CompletableFuture<List<Delivery>> remember(Receive receive, String attemptId, List<Delivery> claimed) {
+        if (claimed.isEmpty()) {
+            return CompletableFuture.completedFuture(claimed);
         }
+        List<Delivery> deliveries =
+                claimed.stream().map(each -> each.inAttempt(attemptId)).toList();
+        Runnable takeBack = () -> release(receive.queue(), deliveries, ReceiptRule.IN_FLIGHT, true);
         List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
         return store.rememberAttempt(receive.queue(), receive.consumerGroup(), attemptId, receipts)
-                .thenApply(remembered -> deliveries);
+                .whenComplete((remembered, failure) -> {
+                    if (failure != null) {
+                        takeBack.run();
+                    }
+                })
+                .thenApply(remembered -> {
+                    if (!receive.caller().hasGivenUp()) {
+                        return deliveries;
+                    }
+                    takeBack.run(); // now, so that it precedes the client's next attempt
+                    return List.of();
+                });
     }
 
     /** Deletes deliveries. A deletion is durable when the future completes. */
@@ -247,10 +261,9 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                     long now = clocks.now(queue.account());
                     for (VisibilityChange change : changes) {
                         Receipt receipt = change.receipt();
-                        // A claim looks behind its watermark only for messages whose receive count is above 0.
-                        long releasedTo =
-                                change.takesBackInChannel(queue) ? Math.min(receipt.sentAt(), startedAt) : startedAt;
-                        long visibleAt = change.timeoutMillis() == 0 ? releasedTo : now + change.timeoutMillis();
+                        long visibleAt = change.timeoutMillis() == 0
+                                ? change.releasedTo(queue, startedAt)
+                                : now + change.timeoutMillis();
                         wakeAt(queue, receipt, visibleAt);
                     }
                 });
@@ -263,7 +276,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
      * @see Release#of
      */
     public void release(Queue queue, List<Delivery> deliveries, ReceiptRule rule, boolean unsent) {
-        Release release = Release.of(deliveries, rule, unsent, clocks.now(queue.account()));
+        Release release = Release.of(deliveries, rule, unsent);
         failures.watch(
                 changeVisibility(queue, release.changes(), release.rule()),
                 "Cannot make undelivered messages visible again");

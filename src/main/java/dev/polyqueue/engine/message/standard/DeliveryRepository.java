@@ -16,6 +16,7 @@ import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PurgeStep;
+import dev.polyqueue.engine.message.store.RowVersion;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -156,10 +157,10 @@ public class DeliveryRepository {
                           :id::int8[], :nextBucket::int4[], :hiddenUntil::int8[], :now::int8[])
                    AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
               WHERE ${deliveryIsAt(key)}
-              RETURNING delivery.*)
+              RETURNING delivery.*, delivery.xmin AS transaction_id)
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
                    coalesce(claimed.attributes, shared.attributes) AS attributes,
-                   coalesce(claimed.body, shared.body) AS body, queue_id, consumer_group_id
+                   coalesce(claimed.body, shared.body) AS body, queue_id, consumer_group_id, transaction_id
             FROM claimed LEFT JOIN LATERAL (
               SELECT attributes, body FROM payload
               WHERE claimed.body IS NULL AND ${inPartition(queue_id)} AND queue_id = claimed.queue_id
@@ -217,6 +218,17 @@ public class DeliveryRepository {
                 AND consumer_group_id = wanted.consumer_group_id AND bucket = coalesce(moved.bucket, wanted.bucket)
                 AND visible_at = coalesce(moved.visible_at, wanted.visible_at) AND id = wanted.id
               LIMIT 1) AS found
+            """);
+
+    /** Locks the deliveries at the given positions, and waits for them if necessary. */
+    private static final String LOCK = MessageSql.expand("""
+            SELECT found.*
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+            CROSS JOIN LATERAL (
+              SELECT queue_id, consumer_group_id, bucket, visible_at, id, receive_count, xmin AS transaction_id
+              FROM delivery WHERE ${deliveryIsAt(key)}
+              LIMIT 1 FOR UPDATE) AS found
             """);
 
     /**
@@ -288,6 +300,9 @@ public class DeliveryRepository {
                 AND visible_at <= wanted.now
               LIMIT 1) AS visible
             """);
+
+    /** A delivery after its claim, with the ID of the claim's transaction. */
+    record Claimed(DeliveryRow row, long transactionId) {}
 
     /** The content of a message that went to several consumer groups, which is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
@@ -405,8 +420,8 @@ public class DeliveryRepository {
     }
 
     /** Hides locked deliveries and returns them. */
-    Map<DeliveryId, DeliveryRow> claim(List<SelectedDelivery> all) {
-        Map<DeliveryId, DeliveryRow> claimed = new HashMap<>();
+    Map<DeliveryId, Claimed> claim(List<SelectedDelivery> all) {
+        Map<DeliveryId, Claimed> claimed = new HashMap<>();
         List<DeliveryKey> receivedAgain = new ArrayList<>();
         for (QueuePartition<SelectedDelivery> part :
                 distribution.split(all, selected -> selected.key().queueId())) {
@@ -426,7 +441,7 @@ public class DeliveryRepository {
                                 row.visibleAt(),
                                 row.id(),
                                 row.receiveCount());
-                        claimed.put(key.deliveryId(), row);
+                        claimed.put(key.deliveryId(), new Claimed(row, result.getLong("transaction_id")));
                         if (row.receiveCount() > 1) {
                             receivedAgain.add(key);
                         }
@@ -486,6 +501,18 @@ public class DeliveryRepository {
             });
         }
         return keys;
+    }
+
+    /** Locks the deliveries with the given keys, whatever their receive count, and returns those that were found. */
+    Map<DeliveryId, RowVersion> lock(Collection<DeliveryKey> keys) {
+        Map<DeliveryId, RowVersion> rows = new HashMap<>();
+        List<DeliveryKey> sorted = keys.stream().sorted(DeliveryKey.ORDER).toList();
+        for (QueuePartition<DeliveryKey> part : distribution.split(sorted, DeliveryKey::queueId)) {
+            withKeys(LOCK, part).query(row -> {
+                rows.put(DeliveryKey.read(row, 0).deliveryId(), RowVersion.read(row));
+            });
+        }
+        return rows;
     }
 
     /** Locks a dead-letter target against a purge, which would lose the messages that this transaction moves there. */

@@ -2,11 +2,13 @@ package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.deadletter.ExhaustedMessage;
 import dev.polyqueue.engine.message.deadletter.LockResult;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -181,11 +183,10 @@ final class StandardClaim {
     }
 
     /** Divides the claimed messages among the receivers of the current search. */
-    void deliver(List<SelectedDelivery> selected, Map<DeliveryId, DeliveryRow> rows) {
+    void deliver(List<SelectedDelivery> selected, Map<DeliveryId, Claimed> rows) {
         List<Delivery> claimed = selected.stream()
-                .map(each -> Objects.requireNonNull(rows.get(each.key().deliveryId())))
-                .map(row ->
-                        request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
+                .map(SelectedDelivery::key)
+                .map(from -> delivery(from, Objects.requireNonNull(rows.get(from.deliveryId()))))
                 .toList();
         for (int from = 0; from < claimed.size(); ) {
             int to = Math.min(from + request.limits()[deliveriesByReceiver.size()], claimed.size());
@@ -197,12 +198,18 @@ final class StandardClaim {
         }
     }
 
+    private Delivery delivery(DeliveryKey from, Claimed claimed) {
+        DeliveryRow row = claimed.row();
+        ClaimTrace trace = new ClaimTrace(claimed.transactionId(), from.bucket(), from.visibleAt(), null);
+        return request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now, trace);
+    }
+
     /** Returns the result, once the claim {@link #isDone}. */
     ClaimResult result() {
         while (!stopped && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered, false);
+        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered, false, false);
     }
 
     /**

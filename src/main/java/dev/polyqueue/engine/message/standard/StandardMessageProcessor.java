@@ -1,16 +1,21 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.PackedAttributes;
+import dev.polyqueue.engine.message.store.RowVersion;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.message.store.WatermarkCache;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
@@ -19,6 +24,7 @@ import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.time.UniqueIdGenerator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +92,46 @@ public class StandardMessageProcessor {
     }
 
     /**
+     * Locks the messages of take-backs, and returns those that still exist by their receipts.
+     *
+     * <p>A commit whose outcome is unknown may still be running. It has locked the position that the message had
+     * before, so a first statement waits there, and only a later one can see the result.
+     */
+    public Map<Receipt, RowVersion> lockForTakeBack(List<VisibilityChange> takeBacks) {
+        deliveries.lock(takeBacks.stream()
+                .map(each -> {
+                    ClaimTrace trace = each.trace();
+                    return trace == null
+                            ? keyOf(each.receipt())
+                            : keyOf(each.receipt(), trace.fromBucket(), trace.fromVisibleAt());
+                })
+                .toList());
+        List<Receipt> receipts =
+                takeBacks.stream().map(VisibilityChange::receipt).toList();
+        List<DeliveryKey> keys = new ArrayList<>(
+                receipts.stream().map(StandardMessageProcessor::keyOf).toList());
+        keys.addAll(deliveries.locate(keys).values());
+        Map<DeliveryId, RowVersion> rows = deliveries.lock(keys);
+        Map<Receipt, RowVersion> found = new HashMap<>();
+        for (Receipt receipt : receipts) {
+            RowVersion row = rows.get(DeliveryId.of(receipt));
+            if (row != null) {
+                found.put(receipt, row);
+            }
+        }
+        return found;
+    }
+
+    private static DeliveryKey keyOf(Receipt receipt) {
+        return keyOf(receipt, receipt.bucket(), receipt.visibleAt());
+    }
+
+    private static DeliveryKey keyOf(Receipt receipt, int bucket, long visibleAt) {
+        return new DeliveryKey(
+                receipt.queueId(), receipt.consumerGroupId(), bucket, visibleAt, receipt.id(), DeliveryKey.ANY_COUNT);
+    }
+
+    /**
      * Runs claims. Together they need two statements, unless channels, fair queues, dead letters or expired messages
      * need more.
      */
@@ -129,7 +175,7 @@ public class StandardMessageProcessor {
             BucketSearch search = searches.get(i);
             selected.add(claims.get(i).select(search, Objects.requireNonNull(locked.get(search))));
         }
-        Map<DeliveryId, DeliveryRow> rows =
+        Map<DeliveryId, Claimed> rows =
                 deliveries.claim(selected.stream().flatMap(List::stream).toList());
         for (int i = 0; i < claims.size(); i++) {
             claims.get(i).deliver(selected.get(i), rows);

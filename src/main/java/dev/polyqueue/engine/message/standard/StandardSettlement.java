@@ -82,7 +82,7 @@ final class StandardSettlement {
     }
 
     private static boolean hasExpired(Settlement settlement) {
-        return settlement.rule().hasExpired(settlement.receipt(), settlement.now());
+        return settlement.needsInFlight() && settlement.receipt().visibleAt() <= settlement.now();
     }
 
     /** Settles distinct deliveries. Follows those that others keep moving, until each is settled or gone. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.store;
 
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.Receipt;
@@ -83,7 +84,8 @@ public record ClaimRequest(
      * @param bucket the bucket that the message is in after the claim
      * @param receiveCount the receive count, including this receive
      */
-    public Delivery delivery(Message message, int bucket, int receiveCount, long firstReceivedAt, long now) {
+    public Delivery delivery(
+            Message message, int bucket, int receiveCount, long firstReceivedAt, long now, ClaimTrace trace) {
         Receipt receipt = new Receipt(
                 queue.id(),
                 consumerGroup.id(),
@@ -94,7 +96,7 @@ public record ClaimRequest(
                 now,
                 message.sentAt(),
                 message.messageGroup());
-        return new Delivery(message, receipt, firstReceivedAt);
+        return new Delivery(message, receipt, firstReceivedAt, false, trace);
     }
 
     /**

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param expired the IDs of the messages that were deleted because their retention period was over
  * @param deadLettered the number of messages that were moved to the dead-letter target
  * @param channelBusy whether the request named a FIFO channel that has a message in flight
+ * @param lockedOut whether FIFO message groups were ready, but other transactions had locked all of them
  */
 public record ClaimResult(
         List<List<Delivery>> deliveriesByReceiver,
         long bytes,
         List<Long> expired,
         int deadLettered,
-        boolean channelBusy) {
+        boolean channelBusy,
+        boolean lockedOut) {
 
     /** The number of expired messages and dead letters that one claim removes. The next claim continues the work. */
     public static final int MAX_REMOVALS = 1_000;
@@ -28,7 +30,7 @@ public record ClaimResult(
     /** The total size of the messages that one claim removes, unless a single one is larger. */
     public static final long MAX_REMOVED_BYTES = 4 << 20;
 
-    public static final ClaimResult CHANNEL_BUSY = new ClaimResult(List.of(), 0, List.of(), 0, true);
+    public static final ClaimResult CHANNEL_BUSY = new ClaimResult(List.of(), 0, List.of(), 0, true, false);
 
     /** The result of a claim that has done nothing, and must be tried again. */
     public static final ClaimResult STALLED = of(List.of());
@@ -40,7 +42,12 @@ public record ClaimResult(
 
     /** A result with nothing but deliveries. */
     public static ClaimResult of(List<List<Delivery>> deliveriesByReceiver) {
-        return new ClaimResult(deliveriesByReceiver, 0, List.of(), 0, false);
+        return new ClaimResult(deliveriesByReceiver, 0, List.of(), 0, false, false);
+    }
+
+    /** Returns a copy with {@link #lockedOut} set. */
+    public ClaimResult asLockedOut() {
+        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered, channelBusy, true);
     }
 
     /**

@@ -42,7 +42,10 @@ public interface DeliveryStore {
     CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit);
 
-    /** Changes how long messages are hidden. */
+    /**
+     * Changes how long messages are hidden. The future of a {@linkplain VisibilityChange#takeBack(Receipt) take-back}
+     * outlasts an outage of the database.
+     */
     CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit);
 

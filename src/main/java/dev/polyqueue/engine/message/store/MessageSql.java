@@ -122,7 +122,7 @@ public final class MessageSql {
      * {@code dead_letter_after}, from {@link #DEAD_LETTER_AFTER}.
      */
     private static final String IS_DEAD_LETTER =
-            "(receive_count >= %s.dead_letter_after AND visible_at < sent_at + %s.retention)";
+            "(receive_count - previous_receives >= %s.dead_letter_after AND visible_at < sent_at + %s.retention)";
 
     private static final SqlFragments FRAGMENTS = CitusSql.FRAGMENTS.with(Map.ofEntries(
             entry("defaultBucket", Buckets.DEFAULT),

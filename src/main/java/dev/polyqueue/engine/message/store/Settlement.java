@@ -25,18 +25,23 @@ public record Settlement(
         return timeoutMillis == null;
     }
 
+    /** Whether the receipt works only while the message is hidden. */
+    public boolean needsInFlight() {
+        return rule.needsInFlight() && !takesBackReceive;
+    }
+
     /**
      * Returns the time until which a visibility change hides the message.
      *
-     * <p>With {@link ReceiptRule#needsInFlight}, the result always differs from the time in the receipt, because the
-     * change must invalidate the receipt.
+     * <p>With {@link #needsInFlight}, the result always differs from the time in the receipt, because the
+     * change must invalidate the receipt. A take-back does that with the receive count.
      */
     public long hiddenUntil() {
         long until = now + Objects.requireNonNull(timeoutMillis);
         if (until == now && keepsPosition) {
             return Math.min(receipt.sentAt(), now); // a test may have set the clock back since
         }
-        return until == receipt.visibleAt() && rule.needsInFlight() ? until + 1 : until;
+        return until == receipt.visibleAt() && needsInFlight() ? until + 1 : until;
     }
 
     /**
@@ -47,7 +52,8 @@ public record Settlement(
      * @param visibleAt the row's value before this settlement
      */
     public boolean isLate(long visibleAt, int receiveCount) {
-        boolean hadTimeout = receipt.receiveCount() > 0 && receipt.visibleAt() > receipt.receivedAt();
+        boolean hadTimeout =
+                !takesBackReceive && receipt.receiveCount() > 0 && receipt.visibleAt() > receipt.receivedAt();
         return hadTimeout
                 && receipt.visibleAt() <= now
                 && (receiveCount == receipt.receiveCount()

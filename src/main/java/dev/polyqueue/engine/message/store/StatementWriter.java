@@ -13,6 +13,7 @@ public interface StatementWriter {
      * rolled back.
      *
      * @param queueId the queue whose other jobs must not run at the same time
+     * @param sourceQueueId the queue whose dead letters the statements move. Its owed take-backs run first
      */
-    CompletableFuture<Integer> write(long queueId, IntSupplier statements);
+    CompletableFuture<Integer> write(long queueId, long sourceQueueId, IntSupplier statements);
 }

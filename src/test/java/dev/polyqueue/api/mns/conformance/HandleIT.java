@@ -7,6 +7,7 @@ import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -212,6 +213,36 @@ class HandleIT {
 
     private String delete(String handle) {
         return queue.messages() + "?ReceiptHandle=" + handle;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"30 30 30 30", "60 30 60 30", "10 20 10 5 20 30 10"})
+    @Contract(value = "3.10", evidence = Evidence.DOCUMENTED)
+    void aUsedReceiptHandleNeverWorksAgain(String timeouts) {
+        queue.put("x");
+        String handle = queue.one().getReceiptHandle();
+        List<String> used = new ArrayList<>();
+
+        for (String seconds : timeouts.split(" ")) {
+            used.add(handle);
+            handle = queue.sdk().changeMessageVisibilityTimeout(handle, Integer.parseInt(seconds));
+            used.forEach(old -> http.delete(delete(old)).refused(404, "MessageNotExist"));
+        }
+
+        http.delete(delete(handle)).is(204);
+    }
+
+    @Test
+    @Contract(value = "3.10", evidence = Evidence.DOCUMENTED)
+    void eachVisibilityChangeCountsFromItsOwnCall() {
+        queue.put("x");
+        String handle = queue.one().getReceiptHandle();
+
+        for (int seconds : List.of(60, 10, 40)) {
+            Answer changed = http.put(change(handle, seconds), "").is(200);
+            assertThat(changed.number("NextVisibleTime")).isEqualTo(mns.now() + seconds * 1000L);
+            handle = changed.text("ReceiptHandle");
+        }
     }
 
     private String change(String handle, int seconds) {

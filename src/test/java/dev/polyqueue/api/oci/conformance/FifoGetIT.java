@@ -100,10 +100,32 @@ class FifoGetIT {
 
         assertThat(queue.delete(batch.get(1))).isEqualTo(404);
         queue.hide(batch.get(1), 0).refused(404, "NotAuthorizedOrNotFound");
-        queue.hide(batch.get(2), 10).ok();
-        assertThat(queue.delete(again)).isEqualTo(204);
-        queue.assertBusy("a");
         assertThat(queue.delete(batch.get(2))).isEqualTo(204);
+        assertThat(queue.delete(again)).isEqualTo(204);
+    }
+
+    @Test
+    void aLateExtensionIsRefusedWhileAnotherConsumerHoldsTheChannel() {
+        queue.put("a", "1", "2");
+        Received second = queue.get().get(1);
+        queue.pass(31);
+        Received again = queue.get(1).get(0);
+
+        queue.hide(second, 60).refused(404, "NotAuthorizedOrNotFound");
+
+        assertThat(queue.delete(again)).isEqualTo(204);
+        assertThat(contents(queue.get())).containsExactly("2");
+    }
+
+    @Test
+    void aBatchThatHasTimedOutCanBeExtendedMessageByMessageIfNobodyHasTakenTheChannel() {
+        queue.put("a", "1", "2");
+        List<Received> batch = queue.get();
+        queue.pass(31);
+
+        batch.forEach(message -> queue.hide(message, 60).ok());
+
+        queue.assertBusy("a");
     }
 
     @Test

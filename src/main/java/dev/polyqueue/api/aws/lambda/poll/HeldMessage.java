@@ -13,6 +13,7 @@ final class HeldMessage {
     private final EventMemory.Reservation memory;
     private volatile Receipt receipt;
     private volatile boolean lost;
+    private volatile boolean renewalInDoubt;
 
     /** @param record its part of the event */
     HeldMessage(String id, byte[] record, Receipt receipt, EventMemory.Reservation memory) {
@@ -66,6 +67,16 @@ final class HeldMessage {
             lost = true;
         } else {
             receipt = renewed;
+            renewalInDoubt = false;
         }
+    }
+
+    /** Records that a renewal has ended with an error. It may still have hidden the message for longer. */
+    void doubtRenewal() {
+        renewalInDoubt = true;
+    }
+
+    boolean isRenewalInDoubt() {
+        return renewalInDoubt;
     }
 }

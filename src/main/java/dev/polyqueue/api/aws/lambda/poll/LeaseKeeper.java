@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the messages of a mapping hidden until they are deleted or given back (contract section 4). Its visibility
- * changes use {@link ReceiptRule#ONCE}, so they never undo a change that the handler has made. If the server or the
- * database fails, the messages return when their leases end. Times are epoch milliseconds of the account's clock.
+ * changes use {@link ReceiptRule#ONCE}, so they never undo a change that the handler has made. If the server
+ * fails, the messages return when their leases end. Times are epoch milliseconds of the account's clock.
  */
 final class LeaseKeeper {
 
@@ -39,6 +40,9 @@ final class LeaseKeeper {
     private static final long LEASE_MILLIS = 20_000;
 
     private static final long RENEW_BEFORE_MILLIS = 10_000;
+
+    /** A waiting message whose renewal is overdue is released this early, before any claim can count its receive. */
+    private static final long RELEASE_BEFORE_MILLIS = 1_000;
 
     /** Failed messages return no sooner, or a visibility timeout of 0 would cause a busy loop. */
     private static final long MIN_VISIBILITY_MILLIS = 1_000;
@@ -55,6 +59,12 @@ final class LeaseKeeper {
 
     /** The latest state of the queue, even if it has been deleted since. Set before any message is held. */
     private volatile @Nullable Queue queue;
+
+    /** When the first lease ends, as of the last {@link #renew}. */
+    private volatile long firstEnd = Long.MAX_VALUE;
+
+    /** When {@link #dropLost} last ran. */
+    private long checkedAt;
 
     private CompletableFuture<?> renewal = READY;
     private long jumpsTo;
@@ -88,20 +98,21 @@ final class LeaseKeeper {
     }
 
     /**
-     * Forgets the messages that must not be invoked any more, and returns the others.
+     * Releases the messages that must not be invoked any more, and returns the others.
      *
      * @param current null if the queue was deleted
      */
     synchronized List<HeldMessage> dropLost(List<HeldMessage> waiting, @Nullable Queue current) {
         long now = clock.now();
-        forget(waiting.stream().filter(each -> !isValid(each, current, now)).toList());
+        checkedAt = now;
+        release(waiting.stream().filter(each -> !isValid(each, current, now)).toList());
         return waiting.stream().filter(held::contains).toList();
     }
 
     private static boolean isValid(HeldMessage message, @Nullable Queue current, long now) {
         Receipt receipt = message.receipt();
         return current != null
-                && message.isHidden(now)
+                && message.isHidden(now + RELEASE_BEFORE_MILLIS)
                 && receipt.consumerGroupId() == current.primary().id() // a purge changes it
                 && receipt.sentAt() > current.expiredUntil(now);
     }
@@ -125,17 +136,34 @@ final class LeaseKeeper {
         if (renewal.isDone() && !due.isEmpty()) {
             renewal = write(
                     READY,
-                    () -> hide(due, receipt -> from + LEASE_MILLIS).thenAccept(results -> {
+                    () -> hide(due, receipt -> from + LEASE_MILLIS).whenComplete((results, failure) -> {
                         for (int i = 0; i < due.size(); i++) {
-                            due.get(i).renewed(results.get(i));
+                            if (failure == null) {
+                                due.get(i).renewed(results.get(i));
+                            } else {
+                                due.get(i).doubtRenewal();
+                            }
                         }
                     }));
         }
+        if (!hasLapsed() || !isWriting()) { // a lapse lasts until its take-back has committed
+            firstEnd = hidden(checkedAt)
+                    .mapToLong(message -> message.receipt().visibleAt())
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+        }
         return hidden(now)
-                .mapToLong(LeaseKeeper::renewAt)
+                .map(HeldMessage::receipt)
+                .flatMapToLong(receipt -> LongStream.of(
+                        receipt.visibleAt() - RENEW_BEFORE_MILLIS, receipt.visibleAt() - RELEASE_BEFORE_MILLIS))
                 .filter(time -> time > from)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** Whether a lease has ended unnoticed, as when the whole server was paused. Takes no lock. */
+    boolean hasLapsed() {
+        return firstEnd <= clock.now();
     }
 
     /**
@@ -154,14 +182,21 @@ final class LeaseKeeper {
         end(done, () -> messages.delete(queue(), HeldMessage.receipts(done), SqsReceiptCodec.rule(queue())));
     }
 
-    /** Makes messages that no function has seen visible at once, and takes back their receives. */
-    void release(List<HeldMessage> unseen) {
-        end(unseen, () -> {
-            List<VisibilityChange> changes = HeldMessage.receipts(unseen).stream()
-                    .map(VisibilityChange::takeBack)
-                    .toList();
-            return messages.changeVisibility(queue(), changes, ReceiptRule.ONCE);
-        });
+    /**
+     * Makes messages that no function has seen visible at once, and takes back their receives. It does not wait for a
+     * renewal, which could outlast the leases, but finds the messages wherever that has left them.
+     */
+    synchronized void release(List<HeldMessage> unseen) {
+        if (unseen.isEmpty()) {
+            return;
+        }
+        forget(unseen);
+        boolean mayHaveMoved = !renewal.isDone() || unseen.stream().anyMatch(HeldMessage::isRenewalInDoubt);
+        List<VisibilityChange> changes = HeldMessage.receipts(unseen).stream()
+                .map(VisibilityChange::takeBack)
+                .toList();
+        ReceiptRule rule = mayHaveMoved ? ReceiptRule.LATEST : ReceiptRule.ONCE;
+        var unused = write(READY, () -> messages.changeVisibility(queue(), changes, rule));
     }
 
     /** Lets messages return when they would have without a lease. */

@@ -364,7 +364,8 @@ final class Poller {
     }
 
     private boolean isWanted(Trigger asked, int limit) {
-        return limit <= wantedMessages && !stopped && latest.equals(asked);
+        // A claim must not meet the messages of a lapsed lease before the next step has taken back their receives.
+        return limit <= wantedMessages && !stopped && latest.equals(asked) && !leases.hasLapsed();
     }
 
     private void pause() {

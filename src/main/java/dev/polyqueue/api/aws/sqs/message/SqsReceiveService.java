@@ -59,10 +59,7 @@ class SqsReceiveService {
                     inFlight.recordDeliveries(receive, deliveries.size());
                     caller.entries().received(deliveries);
                     if (!deliveries.isEmpty()) {
-                        // Not SqsReceiptCodec.rule, which would also release a message that someone has claimed since.
-                        caller.ifUndelivered(
-                                renderedBytes(deliveries),
-                                unsent -> messages.release(queue, deliveries, ReceiptRule.IN_FLIGHT, unsent));
+                        caller.ifUndelivered(renderedBytes(deliveries), unsent -> release(receive, deliveries, unsent));
                     }
                     return result(request, queue, deliveries);
                 });
@@ -72,6 +69,14 @@ class SqsReceiveService {
                         EngineException.causeOf(failure) instanceof AttemptNotRepeatableException
                                 ? SqsError.ATTEMPT_NOT_REPEATABLE.exception(attemptId)
                                 : failure));
+    }
+
+    /** A receive that counts stays in flight if it has an attempt ID, so that the client can repeat it. */
+    private void release(Receive receive, List<Delivery> deliveries, boolean unsent) {
+        if (receive.attemptId() == null || unsent && !deliveries.get(0).alwaysCounts()) {
+            // Not SqsReceiptCodec.rule, which would also release a message that someone has claimed since.
+            messages.release(receive.queue(), deliveries, ReceiptRule.IN_FLIGHT, unsent);
+        }
     }
 
     private static long millis(@Nullable Integer seconds, Duration queueDefault) {

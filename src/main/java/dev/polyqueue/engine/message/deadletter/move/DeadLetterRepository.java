@@ -29,9 +29,13 @@ import org.springframework.stereotype.Repository;
 @Repository
 class DeadLetterRepository {
 
-    /** <code>${indexed}</code>: the condition of the partial index {@code delivery_received}. */
-    private static final Map<String, String> INDEXED =
-            Map.of("indexed", "receive_count > 0 AND (bucket >= ${defaultBucket} OR channel IS NOT NULL)");
+    /**
+     * <code>${indexed}</code> is the condition of the partial index {@code delivery_received}.
+     * <code>${hasHad(receives)}</code> says that a message has used up its attempts. Its first term is for that index.
+     */
+    private static final Map<String, String> FRAGMENTS = Map.of(
+            "indexed", "receive_count > 0 AND (bucket >= ${defaultBucket} OR channel IS NOT NULL)",
+            "hasHad", "receive_count >= %s AND receive_count - previous_receives >= %s");
 
     /**
      * For each source, finds a message that is due, or else the next one that becomes due within {@code :lookAhead}. It
@@ -49,7 +53,7 @@ class DeadLetterRepository {
             CROSS JOIN LATERAL (
               (SELECT visible_at FROM delivery
                WHERE source.kind = 'STANDARD' AND span.after < span.until AND ${inShard(queue_id)}
-                 AND consumer_group_id = source.consumer_group_id AND ${indexed} AND receive_count >= source.receives
+                 AND consumer_group_id = source.consumer_group_id AND ${indexed} AND ${hasHad(source.receives)}
                  AND visible_at > span.after AND visible_at <= span.until AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
@@ -59,7 +63,7 @@ class DeadLetterRepository {
                  WHERE ${inShard(queue_id)} AND consumer_group_id = seen.consumer_group_id
                    AND message_group = seen.message_group
                    AND sequence BETWEEN seen.first_sequence AND ${lastReceived(seen)}
-                   AND receive_count >= source.receives AND visible_at < sent_at + source.retention) AS message
+                   AND ${hasHad(source.receives)} AND visible_at < sent_at + source.retention) AS message
                WHERE source.kind = 'FIFO' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
                  AND least(ready_at, first_timeout_at) > span.after AND least(ready_at, first_timeout_at) <= span.until
                  AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence AND message.visible_at <= span.until
@@ -68,7 +72,7 @@ class DeadLetterRepository {
                         AND message_group = seen.message_group AND sequence = seen.first_sequence) >= source.receives
                ORDER BY least(ready_at, first_timeout_at) LIMIT 1)) AS due
             GROUP BY source.position
-            """, INDEXED);
+            """, FRAGMENTS);
 
     /**
      * Locks a standard queue's due messages. It finds nothing in a consumer group that was purged or deleted. Content
@@ -78,12 +82,12 @@ class DeadLetterRepository {
             ${holdShard}
             SELECT id, bucket, visible_at, coalesce(${bytesOf(delivery)}, 0) AS bytes FROM delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ${indexed}
-              AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+              AND ${hasHad(:receives)} AND visible_at <= :now AND visible_at < sent_at + :retention
               AND coalesce(${bytesOf(delivery)}, 0) <= :maxBytes
               AND EXISTS (SELECT 1 FROM active_consumer_group
                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
-            """, INDEXED);
+            """, FRAGMENTS);
 
     /** Locks the message groups of a FIFO queue that have a due message. */
     private static final String LOCK_DUE_GROUPS = MessageSql.expand("""
@@ -99,12 +103,12 @@ class DeadLetterRepository {
                    WHERE queue_id = :queueId AND consumer_group_id = seen.consumer_group_id
                      AND message_group = seen.message_group
                      AND sequence BETWEEN seen.first_sequence AND ${lastReceived(seen)}
-                     AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+                     AND ${hasHad(:receives)} AND visible_at <= :now AND visible_at < sent_at + :retention
                    LIMIT 1)
               AND EXISTS (SELECT 1 FROM active_consumer_group
                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY least(ready_at, first_timeout_at), first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
-            """);
+            """, FRAGMENTS);
 
     /**
      * Finds the due messages of the locked groups. It checks them again, because only this later snapshot includes the
@@ -119,11 +123,11 @@ class DeadLetterRepository {
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                 AND message_group = locked.message_group
                 AND sequence BETWEEN locked.first_sequence AND locked.last_sequence
-                AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+                AND ${hasHad(:receives)} AND visible_at <= :now AND visible_at < sent_at + :retention
                 AND ${bytesOf(fifo_delivery)} <= :maxBytes
               ORDER BY sequence LIMIT :limit) AS due
             LIMIT :limit
-            """);
+            """, FRAGMENTS);
 
     /** Reads messages of a standard queue, in the order in which they became due. */
     private static final String READ = """

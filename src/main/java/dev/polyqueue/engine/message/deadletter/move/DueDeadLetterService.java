@@ -162,6 +162,7 @@ public class DueDeadLetterService implements MessageObserver {
         for (DeadLetterRoute route : routes) {
             total = total.thenCompose(before -> writer.write(
                             route.target().queue().id(),
+                            route.source().id(),
                             () -> mover.moveDue(route, clocks.now(route.source().account())))
                     .thenApply(moved -> before + moved));
         }

@@ -94,6 +94,29 @@ class UnseenMessagesIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchThatTimesOutBeforeItReachesTheFunctionIsNotDeadLettered(boolean fifo) {
+        try (MappedQueue queue = queue(fifo)) {
+            queue.map(members -> members.batchSize(2).maximumBatchingWindowInSeconds(fifo ? 0 : 300));
+            queue.function.answering(Answer.of(429, ""));
+            queue.sendToGroup("group", "a");
+            await().until(queue::inFlight, inFlight -> inFlight == 1);
+            if (fifo) { // it has no window, so the batch waits because it was throttled
+                queue.function.awaitInvocations(2);
+            }
+            queue.advance(Duration.ofSeconds(1)); // returns when the mapping is idle
+
+            // Unlike the test tools, this gives the mapping no time to renew its leases, as in a stall.
+            aws.server.bean(ClockRegistry.class).advance(aws.account, VISIBILITY_TIMEOUT.multipliedBy(2));
+            queue.function.answering(SUCCESS);
+            queue.update(members -> members.batchSize(1));
+            queue.awaitEmpty();
+
+            assertThat(aws.bodies(deadLetters)).isEmpty();
+        }
+    }
+
     @Test
     void fifoMessagesThatDidNotFitIntoAFailedEventAreNotDeadLettered() {
         try (MappedQueue queue = queue(true)) {
