@@ -56,7 +56,10 @@ record DeclaredQueueAccess(List<QueueKey> queues, List<QueueKey> enforced, List<
 
     /** A queue stays trusted while the declaration names it, because its own file may only be missing here. */
     Definition applyTo(Definition subscription) {
-        List<QueueKey> allTrusted = queues.stream()
+        // So does a dead-letter queue that the subscription keeps although the declaration no longer has one
+        Stream<QueueKey> deadLetters = key(subscription.deadLetterQueue(), subscription.deadLetterLocation());
+        List<QueueKey> allTrusted = Stream.concat(queues.stream(), deadLetters)
+                .distinct()
                 .filter(queue -> !enforced.contains(queue))
                 .filter(queue -> trusted.contains(queue) || TRUSTED.appliesTo(subscription, queue))
                 .toList();
