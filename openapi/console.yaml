@@ -189,7 +189,7 @@ paths:
       tags:
       - Queues
       summary: Creates a queue
-      description: "The body uses the same format as a queue in a queue file (`docs/guides/queue-files.md`), and is validated by the queue's API."
+      description: "The body uses the same format as a queue in a queue file (`docs/guides/queue-files.md`), and is validated by the queue's API. Fails if an SQS or MNS queue with that name exists."
       operationId: addQueue
       parameters:
       - name: api
@@ -282,7 +282,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -301,7 +301,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -334,7 +334,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -353,7 +353,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -379,12 +379,12 @@ paths:
       tags:
       - Queues
       summary: Changes a queue's attributes and tags
-      description: "The body uses the same format as a queue in a queue file (`docs/guides/queue-files.md`). Omitted attributes keep their values. Unlike in a file, `tags` replaces all existing tags. If any value is invalid, nothing changes."
+      description: "The body uses the same format as a queue in a queue file (`docs/guides/queue-files.md`). Omitted attributes keep their values. Unlike in a file, `tags` replaces all existing tags, unless you set `mergeTags`. If any value is invalid, nothing changes."
       operationId: changeQueue
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -403,7 +403,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -418,6 +418,13 @@ paths:
           type:
           - string
           - "null"
+      - name: mergeTags
+        in: query
+        description: Whether to keep the tags that the body does not name. A tag whose value is null is removed
+        required: false
+        schema:
+          type: boolean
+          default: false
       requestBody:
         description: "The changes, in queue file format, without the name"
         content:
@@ -453,7 +460,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -472,7 +479,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -512,7 +519,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -531,7 +538,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -566,7 +573,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -585,7 +592,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -626,7 +633,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -645,7 +652,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -673,7 +680,7 @@ paths:
       - Messages
       summary: Lists or searches messages without receiving them
       description: |-
-        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields.
+        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields. `except` leaves out messages by their IDs, separated by commas.
 
         If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
 
@@ -682,7 +689,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -701,7 +708,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -786,7 +793,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -805,7 +812,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -870,7 +877,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -889,7 +896,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -957,7 +964,7 @@ paths:
         example: 5fea7756-0ea4-451a-a703-a558b933e274
       - name: account
         in: query
-        description: The account that owns the message's queue or topic
+        description: "The account that owns the message's queue or topic, or `default`"
         required: true
         schema:
           type: string
@@ -980,12 +987,12 @@ paths:
       tags:
       - Messages
       summary: Replaces a message with a corrected one
-      description: "Stores the new message and then deletes the original, so both exist if the server stops in between. Nothing is sent if the original was received, moved or deleted since `listMessages`. As in a redrive, only the original's consumer group gets the new message."
+      description: "Stores the new message and then deletes the original, so both exist if the server stops in between. Nothing is sent if the original was received, moved or deleted since `listMessages`. As in a redrive, only the original's consumer group gets the new message. It keeps the original's trace context, unless the body has `systemAttributes`."
       operationId: replaceMessage
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1004,7 +1011,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1081,7 +1088,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1100,7 +1107,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1154,12 +1161,12 @@ paths:
       tags:
       - Messages
       summary: "Deletes, releases or redrives all matching messages"
-      description: "Selects messages the same way as `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. Both `showTask` and `showQueue` report the progress."
+      description: "Selects messages the same way as `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them, select them with `state=inFlight`, or saw them in flight at `asOf`. Both `showTask` and `showQueue` report the progress."
       operationId: createTask
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1178,7 +1185,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1196,6 +1203,14 @@ paths:
       - name: group
         in: query
         description: "A consumer group or dead-letter group. By default, the primary consumer group"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: asOf
+        in: query
+        description: The `now` of the list that you looked at. Messages that arrived or were received later are left alone
         required: false
         schema:
           type:
@@ -1250,7 +1265,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1269,7 +1284,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1328,7 +1343,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1347,7 +1362,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1388,7 +1403,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1407,7 +1422,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1441,12 +1456,12 @@ paths:
       tags:
       - Messages
       summary: Downloads messages as a file
-      description: "Selects messages the same way as `listMessages`, and includes their bodies. A message that is received during the export is still included exactly once. If the database stops responding, the last line contains an `error` field."
+      description: "Selects messages the same way as `listMessages`, and includes their bodies. They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to 10,000. A message that is received during the export is still included exactly once. If the database stops responding, the last line contains an `error` field."
       operationId: exportMessages
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1465,7 +1480,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1522,7 +1537,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1541,7 +1556,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1564,6 +1579,21 @@ paths:
           type:
           - string
           - "null"
+      - name: messageGroup
+        in: query
+        description: "The message group or channel for lines that have none, which a FIFO queue needs"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: convertBodies
+        in: query
+        description: "Whether to Base64-encode the bodies that come into MNS from another API, and to decode those that leave it. The MNS SDKs for Java, Python and PHP expect that"
+        required: false
+        schema:
+          type: boolean
+          default: true
       requestBody:
         content:
           application/x-ndjson:
@@ -1599,7 +1629,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1618,7 +1648,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1703,7 +1733,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1722,7 +1752,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1782,7 +1812,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1801,7 +1831,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1851,7 +1881,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1870,7 +1900,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1887,7 +1917,7 @@ paths:
           - "null"
       - name: group
         in: path
-        description: The `name` of a consumer group from `showQueue`
+        description: The consumer group's `name` or `displayName` from `showQueue`
         required: true
         schema:
           type: string
@@ -1908,7 +1938,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -1927,7 +1957,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -1944,7 +1974,7 @@ paths:
           - "null"
       - name: group
         in: path
-        description: The `name` of a consumer group from `showQueue`
+        description: The consumer group's `name` or `displayName` from `showQueue`
         required: true
         schema:
           type: string
@@ -1983,7 +2013,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue's name or key. If it is ambiguous, add `api`, `account` or `region`"
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
@@ -2002,7 +2032,7 @@ paths:
           - MNS
       - name: account
         in: query
-        description: The queue's account. Required to change the queue or its messages
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
         required: false
         schema:
           type:
@@ -2151,7 +2181,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2220,7 +2250,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2289,7 +2319,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2343,7 +2373,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2416,7 +2446,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2470,7 +2500,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2527,7 +2557,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -2577,7 +2607,7 @@ paths:
         example: MNS
       - name: account
         in: query
-        description: "Default: the API's default"
+        description: "An account, or `default`. Default: the API's default"
         required: false
         schema:
           type:
@@ -3035,6 +3065,10 @@ components:
           items:
             type: string
           uniqueItems: true
+        now:
+          type: string
+          format: date-time
+          description: The time on the account's clock
         read:
           type: integer
           format: int32
@@ -3045,6 +3079,7 @@ components:
       required:
       - attributes
       - kinds
+      - now
       - read
     DeadLetterKind:
       type: object
@@ -3201,6 +3236,25 @@ components:
       - kind
       - name
       - region
+    DifferenceCount:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+          - receiveCount
+          - deadLetterSource
+          - attributeType
+          - traceContext
+          - delayShortened
+          - bodyNotDecoded
+        messages:
+          type: integer
+          format: int32
+          description: How many of the stored messages differ in this way
+      required:
+      - kind
+      - messages
     EventView:
       type: object
       description: An event in the life of a message.
@@ -3211,7 +3265,7 @@ components:
           description: Its position in the sequence of all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended` (its timeout was changed to any value but 0), `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended` (its timeout was changed to any value but 0), `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint or queue that discards a duplicate), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
@@ -3423,11 +3477,17 @@ components:
             - messageGroup
             - deduplicationId
           uniqueItems: true
+        differences:
+          type: array
+          description: "What else the stored messages could not keep, besides their IDs and send times"
+          items:
+            $ref: "#/components/schemas/DifferenceCount"
         stoppedAt:
           type: integer
           format: int32
           description: The first line that was not sent because the database did not respond; absent if the import finished
       required:
+      - differences
       - leftOut
       - refusals
       - refused
@@ -3561,6 +3621,9 @@ components:
           type: string
           format: date-time
           description: "When the group becomes available again; absent if it is not blocked. An OCI channel is busy while any of its messages is in flight, even if the first one is visible"
+        blocker:
+          $ref: "#/components/schemas/MessageView"
+          description: The first message that is in flight or delayed; absent if the group is not blocked
         holder:
           type: string
           description: The client that is blocking the group; absent if unknown
@@ -3647,7 +3710,7 @@ components:
           type: string
         deduplicationId:
           type: string
-          description: "Absent in a list. OCI Queue does not keep it, so an export has the message ID instead"
+          description: "Absent in a list, and in OCI Queue, which does not keep it"
         channel:
           type: string
         priority:
@@ -3732,6 +3795,11 @@ components:
           type: string
         deduplicationId:
           type: string
+        systemAttributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Only the trace context is used: `AWSTraceHeader` in SQS, and `traceparent`, `tracestate` and `baggage` in MNS"
     PastMessage:
       type: object
       description: A message as recorded in the history.
@@ -4705,6 +4773,9 @@ components:
           type: string
         fifo:
           type: boolean
+        contentBasedDeduplication:
+          type: boolean
+          description: Whether a message without a deduplication ID gets one from its body
         now:
           type: string
           format: date-time
@@ -4732,6 +4803,7 @@ components:
       - account
       - api
       - arn
+      - contentBasedDeduplication
       - created
       - fifo
       - maximumMessageSize

@@ -1819,7 +1819,7 @@ components:
           format: int32
     ShownClock:
       type: object
-      description: "An account's clock. If the request covers more than one account, this is the first account's clock, in alphabetical order."
+      description: "An account's clock. If the request covers more than one account, this is the first clock that differs from real time, in alphabetical order."
       properties:
         now:
           type: string

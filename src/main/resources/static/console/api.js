@@ -15,10 +15,11 @@ export const server = { readOnly: true, testTools: false };
 
 export const connect = async () => Object.assign(server, await get('/console'));
 
-/** Rejects unless the answer is ours: no content, JSON, or an error with our fields. A proxy may send anything. */
+/** Rejects unless the answer is ours: no content, an export, JSON, or an error with our fields. */
 async function fetchOurs(address, options) {
   const response = await fetch(address, options);
-  const answer = response.status === 204 ? undefined : await response.json();
+  const isExport = response.headers.get('Content-Type')?.startsWith('application/x-ndjson');
+  const answer = response.status === 204 ? undefined : await (isExport ? response.blob() : response.json());
   if (!response.ok && !(answer?.code && answer.detail && answer.status === response.status)) {
     throw new Error(`An answer with status ${response.status} did not come from Polyqueue`);
   }
@@ -26,7 +27,7 @@ async function fetchOurs(address, options) {
 }
 
 /**
- * Sends a request and returns its JSON. Read in a `Query`, and write in a `Change`.
+ * Sends a request and returns its JSON or Blob. Read in a `Query`, and write in a `Change`.
  *
  * @param {string | URL} address
  * @param {RequestInit} [options]

@@ -85,9 +85,14 @@ export class AttributesForm extends Component {
       (name) => JSON.stringify(values[name] ?? '') !== JSON.stringify(this.initial[name] ?? ''),
     );
     checkDistinct(this.tagNames, 'tags');
-    const isCompound = (name) => typeof values[name] === 'object';
+    const isCompound = (name) => typeof values[name] === 'object' && !TAGS.includes(name);
     const now = latest && changed.some(isCompound) ? texts(await latest()) : this.initial;
-    const value = (name) => (isCompound(name) ? merged(this.initial[name], values[name], now[name]) : values[name]);
+    const value = (name) =>
+      TAGS.includes(name)
+        ? changedEntries(this.initial[name], values[name])
+        : isCompound(name)
+          ? merged(this.initial[name], values[name], now[name])
+          : values[name];
     return submit(Object.fromEntries(changed.map((name) => [name, sent(name, value(name), format[name])])));
   };
 
@@ -237,11 +242,14 @@ function merged(initial, edited, latest) {
     const source = (item) => (edited.includes(item) === Boolean(initial?.includes(item)) ? (latest ?? []) : edited);
     return [...new Set([...edited, ...(latest ?? [])])].filter((item) => source(item).includes(item));
   }
+  return { ...(latest ?? edited), ...changedEntries(initial, edited) };
+}
+
+/** Returns the entries that were added or changed, and null for those that were removed. */
+function changedEntries(initial, edited) {
   const [before, after] = [initial, edited].map((each) => new Map(Object.entries(each ?? {})));
-  return Object.fromEntries([
-    ...Object.entries(latest ?? {}).filter(([key]) => after.has(key) || !before.has(key)),
-    ...[...after].filter(([key, value]) => before.get(key) !== value),
-  ]);
+  const keys = [...before.keys(), ...after.keys()].filter((key) => before.get(key) !== after.get(key));
+  return Object.fromEntries(keys.map((key) => [key, after.get(key) ?? null]));
 }
 
 function isUsual(value, usual) {

@@ -134,8 +134,9 @@ export function question(place, action, chosen) {
  * @param {Place} place
  * @param criteria as the server names them
  * @param {string} what the criteria in words, such as " that are visible"
+ * @param {string} [asOf] when the user saw them. What has arrived or been received since is left alone
  */
-export function actOnAll(place, action, criteria, what) {
+export function actOnAll(place, action, criteria, what, asOf) {
   const { api, queue, group, report } = place;
   const { name, isDangerous } = ACTIONS[action];
   const isRedrive = action === 'redrive';
@@ -145,7 +146,7 @@ export function actOnAll(place, action, criteria, what) {
     const warning = before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : '');
     const { id, status, selected } = await (before
       ? api.get(`/tasks/${/** @type {'id'} */ (before.id)}`)
-      : api.request('POST', '/tasks', criteria, { action, start: false }));
+      : api.request('POST', '/tasks', { ...criteria, group: group.name, asOf }, { action, start: false }));
     const declined = () => api.request('DELETE', `/tasks/${id}`).catch(() => undefined); // or else it expires
     const start = async ({ perSecond }) => {
       await api.request('POST', `/tasks/${id}/start`, { perSecond: perSecond || undefined });

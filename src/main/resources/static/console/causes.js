@@ -1,7 +1,7 @@
 import { Component } from './preact.module.js';
 import { server } from './api.js';
 import { actionName, actOnAll } from './bulk.js';
-import { tags, unseenHead, when } from './elements.js';
+import { nameField, tags, unseenHead, when } from './elements.js';
 import { count, messages } from './format.js';
 import { Query } from './query.js';
 import { CAUSES } from './reasons.js';
@@ -9,8 +9,7 @@ import { recipientName } from './recipients.js';
 import { address, filter } from './route.js';
 import { criteria, described } from './search.js';
 
-const { a, button, datalist, div, form, h2, input, label, option, p, section, span, table, tbody, td, th, thead, tr } =
-  tags;
+const { a, button, datalist, div, form, h2, label, option, p, section, span, table, tbody, td, th, thead, tr } = tags;
 
 /** An attribute with more distinct values than this does not describe a cause. */
 const MAX_KINDS = 2000;
@@ -32,7 +31,7 @@ export class CausesScreen extends Component {
     const { group, name } = this.props.route.filters;
     /** @type {Map<string, Schemas['DeadLetterKind']>} */
     const kinds = new Map();
-    const counts = { kinds, attributes: /** @type {string[]} */ ([]), read: 0 };
+    const counts = { kinds, attributes: /** @type {string[]} */ ([]), read: 0, now: /** @type {string} */ (undefined) };
     let after;
     do {
       const page = await this.props.api.get('/dead-letters', { group, by: name, after });
@@ -41,6 +40,7 @@ export class CausesScreen extends Component {
         kinds.set(key, sum(kinds.get(key), kind));
       }
       counts.attributes = [...new Set([...counts.attributes, ...page.attributes])].sort();
+      counts.now ??= page.now;
       counts.read += page.read;
       after = page.next;
     } while (after && kinds.size < MAX_KINDS && step(counts));
@@ -59,21 +59,18 @@ export class CausesScreen extends Component {
     const orMore = sorted.length >= MAX_KINDS ? ' or more' : '';
     return section(
       { 'aria-label': 'Dead letters by cause', class: 'messages' },
-      (sorted.length > 0 || name) &&
+      (sorted.length > 0 || name || !kinds) &&
         form(
           { class: 'filters', onSubmit: (event) => event.preventDefault() },
           label(
             { class: 'by' },
             'Group by attribute',
-            input({
-              type: 'text',
+            nameField({
+              label: 'Group by attribute',
               list: 'attributes',
-              class: 'short',
               value: name,
               placeholder: attributes.find((each) => /error|reason|exception/i.test(each)) ?? 'error',
-              spellcheck: false,
-              autocomplete: 'off',
-              onChange: (event) => filter({ name: event.target.value.trim() }),
+              choose: (text) => filter({ name: text }),
             }),
           ),
           datalist(
@@ -181,7 +178,8 @@ export class CausesScreen extends Component {
 
   action(action, filters) {
     const { clock, queue } = this.props;
-    const onClick = () => actOnAll(this.props, action, criteria(filters, clock.now()), described(filters, queue.api));
+    const onClick = () =>
+      actOnAll(this.props, action, criteria(filters, clock.now()), described(filters, queue.api), this.counts.data.now);
     return button({ type: 'button', onClick }, actionName(action));
   }
 }

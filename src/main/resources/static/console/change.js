@@ -50,10 +50,11 @@ export class Change {
   failure;
   /** Whether a press would be ignored. */
   isBusy = false;
+  /** Says that the user has edited the form, so the next press is a new one. */
+  edited = () => {};
   #component;
   #status;
   #isUnseen;
-  #endRest = () => undefined;
 
   /**
    * @param {Component<any, any>} component
@@ -83,7 +84,8 @@ export class Change {
     if (this.isBusy) {
       return;
     }
-    const rest = new Promise((resolve) => setTimeout((this.#endRest = () => resolve(undefined)), DOUBLE_PRESS));
+    const edit = new Promise((resolve) => (this.edited = () => resolve(undefined)));
+    const rest = pause(DOUBLE_PRESS);
     ignoreSecondClick();
     Object.assign(this, { name, isBusy: true, failure: undefined });
     running.add(this);
@@ -96,16 +98,10 @@ export class Change {
     running.delete(this);
     this.announce(this.#isUnseen && Boolean(this.failure || this.#status));
     // The pause lets the work's navigation happen first. A failure may have had an effect too
-    await Promise.race([pause(0).then(refreshAll), pause(MAX_REFRESH)]);
-    this.failure || done?.();
-    await rest;
+    const refreshed = Promise.race([pause(0).then(refreshAll), pause(MAX_REFRESH)]);
+    await Promise.race([edit, Promise.all([rest, this.failure ?? refreshed.then(done)])]);
     this.isBusy = false;
     this.update();
-  }
-
-  /** Says that the user has edited the form, so the next press is a new one. */
-  edited() {
-    this.#endRest();
   }
 
   /** Shows the progress, wherever that is. */

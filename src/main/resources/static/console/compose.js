@@ -5,7 +5,7 @@ import { closeLink, mark, reveal, tags } from './elements.js';
 import { Form } from './form.js';
 import { indented } from './json.js';
 import { readMessage } from './message.js';
-import { attributeFields, description, MESSAGE_LABELS, newId, textField } from './message-fields.js';
+import { attributeFields, description, filledAttributes, MESSAGE_LABELS, newId, textField } from './message-fields.js';
 import { Query } from './query.js';
 import { formatReason } from './reasons.js';
 import { ownerOf, queueRecipients, recipientName, recipients } from './recipients.js';
@@ -132,7 +132,8 @@ class ComposeForm extends Component {
       .map((name) => [name, FIELDS[name][1] === 'number' ? Number(this.state[name]) : this.state[name]]);
     return {
       body: isEncoded ? encoded(body) : body,
-      attributes: attributes.filter(({ name, value }) => name || value),
+      attributes: filledAttributes(attributes),
+      systemAttributes: this.props.original?.systemAttributes,
       ...Object.fromEntries(fields),
     };
   }

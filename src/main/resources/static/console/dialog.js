@@ -82,11 +82,11 @@ class Question extends Component {
         action,
         isDangerous: Boolean(isDangerous),
         disabled: !run || Boolean(this.props.lookUp && !data) || Boolean(name && typed !== name),
-        submit: (values) => {
+        submit: async (values) => {
           this.isTried = true;
-          return run(values);
+          await run(values);
+          setTimeout(close); // after the change has ended, but without waiting for the refresh
         },
-        done: close,
         cancel: close,
       },
       h2({ id: 'question' }, title),

@@ -80,6 +80,7 @@ export function curves(series) {
  *   placeholder: string,
  *   value: string,
  *   search: (text: string) => void,
+ *   attributes?: object,
  * }, SearchFieldState>}
  */
 export class SearchField extends Component {
@@ -107,7 +108,7 @@ export class SearchField extends Component {
   };
 
   render() {
-    const { label, placeholder } = this.props;
+    const { label, placeholder, attributes } = this.props;
     const { text } = this.state;
     return input({
       type: 'search',
@@ -116,8 +117,19 @@ export class SearchField extends Component {
       title: 'Press / to search',
       value: text,
       onInput: this.typed,
+      ...attributes,
     });
   }
+}
+
+/**
+ * A field for the name of an attribute or a JSON field. A plain field would lose its text at the next refresh.
+ *
+ * @param {{ label: string, placeholder: string, value: string, choose: (name: string) => void, list?: string }} props
+ */
+export function nameField({ choose, list, ...props }) {
+  const attributes = { type: 'text', class: 'short', title: undefined, list, spellcheck: false, autocomplete: 'off' };
+  return h(SearchField, { ...props, key: 'name', attributes, search: (text) => choose(text.trim()) });
 }
 
 /** As a `ref`, scrolls a new element into view, such as a tab that a phone has no room for. */

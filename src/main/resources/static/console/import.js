@@ -1,10 +1,12 @@
 import { Component } from './preact.module.js';
-import { closeLink, tags } from './elements.js';
+import { Change } from './change.js';
+import { closeLink, reveal, tags } from './elements.js';
 import { count, messages } from './format.js';
 import { focusPanel } from './keys.js';
-import { refreshAll } from './query.js';
+import { linesOf } from './lines.js';
 import { recipients } from './recipients.js';
 import { address, NEW } from './route.js';
+import { capitalized, groupWords } from './states.js';
 
 const { a, article, button, div, form, h2, header, input, label, li, p, progress, span, ul } = tags;
 
@@ -19,99 +21,138 @@ const FIELDS = {
   messageGroup: 'message group',
   deduplicationId: 'deduplication ID',
 };
+const DIFFERENCES = {
+  receiveCount: 'Receive count reset',
+  deadLetterSource: 'Dead letter without its source queue, so it cannot be redriven',
+  attributeType: 'Attribute type changed',
+  traceContext: 'Trace context dropped',
+  delayShortened: 'Delay shortened to the maximum',
+  bodyNotDecoded: 'Body left as it is, because it is not Base64-encoded text',
+};
+
+/** The import of one file. After a failure or a stop, it continues with the first line that was not answered for. */
+class FileImport {
+  /** How many lines have been handled, of how many. */
+  done = 0;
+  total = 0;
+  sent = 0;
+  refused = 0;
+  /** @type {Schemas['Refusal'][]} */
+  refusals = [];
+  /** @type {Set<string>} */
+  leftOut = new Set();
+  /** @type {Map<string, number>} */
+  differences = new Map();
+  isStopped = false;
+
+  /** @param {File} file */
+  constructor(file) {
+    this.file = file;
+  }
+
+  get isComplete() {
+    return this.total > 0 && this.done === this.total;
+  }
+
+  /**
+   * Reads the whole file, so that a problem with it shows before anything is sent.
+   *
+   * @param {string} [neededGroup] the queue's word for a message group, if each line must have one
+   */
+  async check(neededGroup) {
+    let number = 0;
+    let isEmpty = true;
+    for await (const line of linesOf(this.file)) {
+      number++;
+      isEmpty &&= !line.trim();
+      if (neededGroup && lacksGroup(line)) {
+        throw new Error(`Line ${count(number)} has no ${neededGroup}, which a FIFO queue needs. Enter one above.`);
+      }
+    }
+    if (isEmpty) {
+      throw new Error('The file contains no messages.');
+    }
+    this.total = number;
+  }
+
+  /**
+   * @param {(part: Blob) => Promise<Schemas['Imported']>} post
+   * @param {() => void} progressed
+   */
+  async send(post, progressed) {
+    for await (const lines of parts(this.file, this.done)) {
+      if (this.isStopped) {
+        return;
+      }
+      const text = lines.join('\n');
+      const result = text.trim() ? await post(new Blob([text], { type: 'application/x-ndjson' })) : undefined;
+      result && this.add(result);
+      this.done += result?.stoppedAt ? result.stoppedAt - 1 : lines.length;
+      if (result?.stoppedAt) {
+        throw new Error('The database is not responding.');
+      }
+      progressed();
+    }
+  }
+
+  /** @param {Schemas['Imported']} result */
+  add({ sent, refusals, leftOut, differences, stoppedAt = Infinity }) {
+    const handled = refusals.filter(({ line }) => line < stoppedAt);
+    this.sent += sent;
+    this.refused += handled.length;
+    this.refusals.push(
+      ...handled.slice(0, MAX_SHOWN - this.refusals.length).map((each) => ({ ...each, line: this.done + each.line })),
+    );
+    leftOut.forEach((field) => this.leftOut.add(field));
+    differences.forEach((each) =>
+      this.differences.set(each.kind, (this.differences.get(each.kind) ?? 0) + each.messages),
+    );
+  }
+}
+
+/** @typedef {{ isDirected: boolean, messageGroup: string, convertBodies: boolean }} ImportState */
 
 /**
- * @typedef {{
- *   isDirected: boolean,
- *   name?: string,
- *   size?: number,
- *   read: number,
- *   sent: number,
- *   refused: number,
- *   refusals: Schemas['Refusal'][],
- *   leftOut: string[],
- *   ending?: string,
- * }} ImportState
- */
-
-/**
- * Sends the messages of an exported file, and says which lines were refused.
+ * Sends the messages of an exported file, and says which lines were refused and what the others lost.
  *
  * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'group'>, ImportState>}
  */
 export class ImportPanel extends Component {
   /** @type {ImportState} */
-  state = {
-    read: 0,
-    sent: 0,
-    refused: 0,
-    refusals: [],
-    leftOut: [],
-    isDirected: this.props.queue.consumerGroupCount > 1,
-  };
+  state = { isDirected: this.props.queue.consumerGroupCount > 1, messageGroup: '', convertBodies: true };
+  change = new Change(this, { status: () => div(this.status(), this.failure()) });
+  /** @type {FileImport | undefined} */
+  job;
 
   componentDidMount() {
     focusPanel();
   }
 
-  componentWillUnmount() {
-    this.run = undefined;
-  }
-
-  read = async (event) => {
-    const file = event.target.files[0];
-    const run = (this.run = {});
-    const group = this.state.isDirected ? this.props.group.name : undefined;
-    let line = 1;
-    this.setState({
-      name: file.name,
-      size: file.size,
-      read: 0,
-      sent: 0,
-      refused: 0,
-      refusals: [],
-      leftOut: [],
-      ending: 'running',
-    });
-    try {
-      for await (const lines of parts(file)) {
-        const done = await this.props.api.request(
-          'POST',
-          '/import',
-          { group },
-          new Blob([lines.join('\n')], { type: 'application/x-ndjson' }),
-        );
-        const first = line;
-        line += lines.length;
-        this.setState(({ read, sent, refused, refusals, leftOut }) => ({
-          read: read + new Blob(lines).size + lines.length,
-          sent: sent + done.sent,
-          refused: refused + done.refused,
-          refusals: [...refusals, ...done.refusals.map((each) => ({ ...each, line: first + each.line - 1 }))].slice(
-            0,
-            MAX_SHOWN,
-          ),
-          leftOut: [...new Set([...leftOut, ...done.leftOut])],
-        }));
-        if (done.stoppedAt) {
-          throw new Error(
-            `The database is not responding. Nothing was sent from line ${count(first + done.stoppedAt - 1)} onward.`,
-          );
-        }
-        if (this.run !== run) {
-          this.setState({ ending: `Stopped after line ${count(line - 1)}.` });
-          break;
-        }
-      }
-      this.setState(({ ending }) => ({ ending: ending === 'running' ? undefined : ending }));
-    } catch (failure) {
-      this.setState({ ending: `${failure.message} The file was sent up to line ${count(line - 1)}.` });
-    }
-    refreshAll();
+  choose = ({ target: { files } }) => {
+    this.job = files[0] && new FileImport(files[0]);
+    this.change.failure = undefined;
+    this.change.update();
   };
 
-  stop = () => {
-    this.run = undefined;
+  start = (event) => {
+    event.preventDefault();
+    const { job, change } = this;
+    const { api, queue, group } = this.props;
+    const { isDirected, messageGroup, convertBodies } = this.state;
+    const options = {
+      group: isDirected ? group.name : undefined,
+      messageGroup: messageGroup || undefined,
+      convertBodies,
+    };
+    const work = async () => {
+      job.isStopped = false;
+      await job.check(queue.fifo && !messageGroup ? groupWords(queue.api).one : undefined);
+      await job.send(
+        (part) => api.request('POST', '/import', options, part),
+        () => change.update(),
+      );
+    };
+    job && !job.isComplete && change.run('Import', work);
   };
 
   render() {
@@ -120,69 +161,120 @@ export class ImportPanel extends Component {
       group,
       route: { filters },
     } = this.props;
-    const { name, size, read, sent, refused, refusals, leftOut, ending, isDirected } = this.state;
-    const isRunning = ending === 'running';
-    const choose = isRunning ? undefined : (value) => this.setState({ isDirected: value });
+    const { isDirected, messageGroup, convertBodies } = this.state;
+    const { job, change } = this;
+    const disabled = change.isRunning;
     return article(
       { class: 'message', tabindex: -1, 'aria-label': 'Import messages' },
       header(h2('Import messages'), closeLink(address({ queue, filters }))),
       p(a({ href: address({ queue, message: NEW, filters }) }, 'Send a single message instead')),
       form(
-        { class: 'compose' },
-        recipients(queue, group, isDirected, choose),
+        { class: 'compose', onSubmit: this.start, onInput: () => change.edited() },
         label(
           'File with one JSON message per line, such as an export from any queue',
-          input({ type: 'file', accept: '.ndjson,.jsonl,.json,.txt', disabled: isRunning, onChange: this.read }),
+          input({ type: 'file', accept: '.ndjson,.jsonl,.json,.txt', disabled, onChange: this.choose }),
         ),
-        name &&
-          div(
-            { class: 'fields', role: 'status' },
-            isRunning && progress({ value: read, max: size, 'aria-label': 'Import' }),
-            p(
-              `${isRunning ? 'Importing' : 'Imported'} ${messages(sent)}${isRunning ? '…' : ` from ${name}.`}`,
-              refused > 0 &&
-                span({ class: 'alarm' }, ` ${count(refused)} ${refused === 1 ? 'line was' : 'lines were'} rejected.`),
-            ),
-            leftOut.length > 0 &&
-              p(
-                { class: 'note' },
-                `Ignored fields that this queue does not support: ${leftOut.map((field) => FIELDS[field]).join(', ')}.`,
-              ),
-            isRunning
-              ? p(button({ type: 'button', onClick: this.stop }, 'Stop'))
-              : ending && p({ class: 'alarm', role: 'alert' }, ending),
+        queue.fifo &&
+          label(
+            `${capitalized(groupWords(queue.api).one)} for lines that have none`,
+            input({
+              type: 'text',
+              value: messageGroup,
+              spellcheck: false,
+              disabled,
+              onInput: (event) => this.setState({ messageGroup: event.target.value }),
+            }),
           ),
-        refusals?.length > 0 &&
-          ul(
-            { class: 'refusals' },
-            refusals.map(({ line, message }) => li({ key: line }, span(`Line ${count(line)}`), message)),
-            refused > refusals.length && li(span('…'), `and ${count(refused - refusals.length)} more`),
-          ),
+        label(
+          { class: 'check', title: 'The MNS SDKs for Java, Python and PHP use Base64. Those for Node and Go do not' },
+          input({
+            type: 'checkbox',
+            checked: convertBodies,
+            disabled,
+            onChange: (event) => this.setState({ convertBodies: event.target.checked }),
+          }),
+          queue.api === 'MNS' ? 'Encode bodies from other APIs in Base64' : 'Decode the Base64 bodies of an MNS export',
+        ),
+        recipients(queue, group, isDirected, disabled ? undefined : (value) => this.setState({ isDirected: value })),
+        p(
+          { class: 'actions' },
+          button({ type: 'submit', class: 'main', disabled: change.isBusy || !job || job.isComplete }, 'Import'),
+        ),
+        div({ role: 'status' }, this.status()),
+        this.failure(),
       ),
+    );
+  }
+
+  failure() {
+    const { failure } = this.change;
+    return failure && p({ class: 'alarm refusal', role: 'alert', ref: reveal }, failure);
+  }
+
+  /** Also appears at the top of the page, if the panel is closed meanwhile. */
+  status() {
+    const { job } = this;
+    const { isRunning } = this.change;
+    if (!job || (!isRunning && job.done === 0)) {
+      return undefined;
+    }
+    const { file, done, total, sent, refused, refusals, leftOut, differences } = job;
+    return div(
+      { class: 'import' },
+      isRunning && progress({ value: done, max: total || 1, 'aria-label': 'Import' }),
+      p(
+        isRunning
+          ? `Importing ${file.name}: ${messages(sent)} so far. `
+          : `Imported ${messages(sent)} from ${file.name}.`,
+        refused > 0 &&
+          span({ class: 'alarm' }, ` ${count(refused)} ${refused === 1 ? 'line was' : 'lines were'} rejected. `),
+        isRunning && button({ type: 'button', onClick: () => (job.isStopped = true) }, 'Stop'),
+      ),
+      !isRunning && !job.isComplete && p({ class: 'alarm' }, `Stopped after line ${count(done)} of ${count(total)}.`),
+      leftOut.size > 0 &&
+        p(
+          { class: 'note' },
+          `Ignored fields that this queue does not support: ${[...leftOut].map((field) => FIELDS[field]).join(', ')}.`,
+        ),
+      [...differences].map(([kind, number]) =>
+        p({ key: kind, class: 'note' }, `${DIFFERENCES[kind]}: ${messages(number)}.`),
+      ),
+      refusals.length > 0 &&
+        ul(
+          { class: 'refusals' },
+          refusals.map(({ line, message }) => li({ key: line }, span(`Line ${count(line)}`), message)),
+          refused > refusals.length && li(span('…'), `and ${count(refused - refusals.length)} more`),
+        ),
     );
   }
 }
 
-/** The lines of a file, a few at a time, however large it is. */
-async function* parts(file) {
+function lacksGroup(line) {
+  try {
+    const { body, messageGroup, channel } = JSON.parse(line);
+    return Boolean(body) && !messageGroup && !channel;
+  } catch {
+    return false; // the server says what is wrong with it
+  }
+}
+
+/** The lines of a file after the first `skipped`, as many at a time as one request takes. */
+async function* parts(file, skipped) {
   let lines = [];
   let characters = 0;
-  let rest = '';
-  const reader = file.stream().pipeThrough(new TextDecoderStream()).getReader();
-  for (let { value, done } = await reader.read(); !done; { value, done } = await reader.read()) {
-    const complete = (rest + value).split('\n');
-    rest = complete.pop();
-    for (const line of complete) {
+  let number = 0;
+  for await (const line of linesOf(file)) {
+    if (++number > skipped) {
       lines.push(line);
       characters += line.length;
-      if (lines.length === MAX_LINES || characters > MAX_CHARACTERS) {
-        yield lines;
-        lines = [];
-        characters = 0;
-      }
+    }
+    if (lines.length === MAX_LINES || characters > MAX_CHARACTERS) {
+      yield lines;
+      lines = [];
+      characters = 0;
     }
   }
-  if (rest || lines.length > 0) {
-    yield [...lines, ...(rest ? [rest] : [])];
+  if (lines.length > 0) {
+    yield lines;
   }
 }

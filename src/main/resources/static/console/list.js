@@ -2,10 +2,12 @@ import { Component, createRef, h } from './preact.module.js';
 import { server } from './api.js';
 import { preview } from './body.js';
 import { actionName, actOnAll, question } from './bulk.js';
+import { Action } from './change.js';
 import { columnCells, columnHeads, columnsOf } from './columns.js';
 import { ociCommand, queueAddress, shell } from './command.js';
 import { ask } from './dialog.js';
 import { copyable, dismissButton, named, tags, when } from './elements.js';
+import { exportTicked } from './export.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
 import { PassedThrough } from './passed.js';
@@ -49,7 +51,7 @@ const OF_STORED_ONLY = ['state', 'sent', 'source', 'withoutAttribute', 'emptyAtt
 /**
  * The messages of a queue that match the filters in the address, and what can be done with them.
  *
- * @extends {Component<QueueProps, MessageListState>}
+ * @extends {Component<QueueProps & { foundDeadLetters: () => void }, MessageListState>}
  */
 export class MessageList extends Component {
   /** @type {MessageListState} */
@@ -105,6 +107,7 @@ export class MessageList extends Component {
       limit,
     });
     clock.set(now);
+    messages.some((message) => message.deadLetterSource) && this.props.foundDeadLetters();
     return { items: messages, criteria: wanted, now: previous?.now ?? now, read: (previous?.read ?? 0) + read, next };
   }
 
@@ -346,7 +349,7 @@ export class MessageList extends Component {
       action('redrive', canRedrive(queue, group, all ? this.shown() : ticked)),
       action('release', isHidden),
       action('delete'),
-      this.exportLink(),
+      this.exportControl(),
       dismissButton(this.chooseNone, 'Clear selection'),
     );
   }
@@ -361,16 +364,19 @@ export class MessageList extends Component {
   /** The selection of all matches, as the server names it. */
   matches() {
     const { all, chosen } = this.state;
-    return { ...all.criteria, except: [...chosen.keys()].join() || undefined };
+    return { ...all.criteria, group: this.props.group.name, except: [...chosen.keys()].join() || undefined };
   }
 
-  exportLink() {
+  exportControl() {
     const { api, group } = this.props;
-    const messages = this.ticked()
-      .map(({ key }) => key)
-      .join();
-    const href = api.link('/export', this.state.all ? this.matches() : { group: group.name, messages });
-    return href.length < MAX_LINK && a({ class: 'button', href, download: '' }, 'Export');
+    const keys = this.ticked().map(({ key }) => key);
+    const href = api.link('/export', this.state.all ? this.matches() : { group: group.name, messages: keys.join() });
+    return (
+      href.length < MAX_LINK &&
+      (this.state.all
+        ? a({ class: 'button', href, download: '' }, 'Export')
+        : h(Action, { label: 'Export', run: () => exportTicked(this.props, href, keys.length) }))
+    );
   }
 
   act(action) {
@@ -381,7 +387,7 @@ export class MessageList extends Component {
     const place = { ...this.props, report };
     const isWanted = ({ state }) => action !== 'release' || state !== 'visible';
     this.state.all
-      ? actOnAll(place, action, this.matches(), this.described())
+      ? actOnAll(place, action, this.matches(), this.described(), this.state.all.now)
       : ask(question(place, action, this.ticked().filter(isWanted)));
   }
 

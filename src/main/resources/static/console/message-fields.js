@@ -2,6 +2,7 @@
 
 import { content } from './body.js';
 import { tags } from './elements.js';
+import { checkDistinct } from './form.js';
 import { size } from './format.js';
 
 const { button, div, fieldset, input, legend, option, select, textarea } = tags;
@@ -54,6 +55,20 @@ function withLineEndings(edited, text) {
     endings[0] ||
     '\n';
   return after.map((line, i) => (i < after.length - 1 ? line + ending(i) : line)).join('');
+}
+
+/**
+ * Returns the attributes to send, without the rows that were left empty.
+ *
+ * @param {Schemas['Attribute'][]} rows
+ */
+export function filledAttributes(rows) {
+  const filled = rows.filter(({ name, value }) => name || value);
+  checkDistinct(
+    filled.map(({ name }) => name),
+    'attributes',
+  );
+  return filled;
 }
 
 /** The fields for the attributes of a message. `change` gets an object with the new `attributes`. */

@@ -106,7 +106,7 @@ export class MessageGroupsScreen extends Component {
             tr(
               th(capitalized(one)),
               th({ class: 'number' }, 'Messages'),
-              th({ class: 'state' }, 'Next message'),
+              th({ class: 'state' }, 'Blocking or next'),
               th({ class: 'wide' }, 'Body'),
               th({ class: 'number wide' }, 'Received'),
               th({ class: 'number' }, 'Waiting'),
@@ -133,15 +133,15 @@ export class MessageGroupsScreen extends Component {
   }
 
   /** @param {Schemas['MessageGroupView']} group */
-  row({ name, messages: size, first, blockedUntil, holder }) {
+  row({ name, messages: size, first, blocker, blockedUntil, holder }) {
     const {
       route: { queue, filters },
       clock,
     } = this.props;
-    const { state, body, decodedBody, receiveCount, sent } = first;
-    const isBehindBatch = blockedUntil && state === 'visible' && receiveCount > 0;
+    const shown = blocker ?? first;
+    const { state, body, decodedBody, receiveCount } = shown;
     return tr(
-      { key: name, class: isBehindBatch ? 'inFlight' : state },
+      { key: name, class: state },
       td(
         { class: 'name', dir: 'auto' },
         a({ class: 'row', href: address({ queue, filters: { group: filters.group, messageGroup: name } }) }, name),
@@ -149,23 +149,22 @@ export class MessageGroupsScreen extends Component {
       td({ class: 'number' }, size >= MAX_COUNTED ? `${count(MAX_COUNTED)}+` : count(size)),
       td(
         { class: 'state' },
-        isBehindBatch ? named('inFlight', 'Waits for its batch') : named(state, stateNames(queue.api)[state]),
+        named(state, stateNames(queue.api)[state]),
         blockedUntil && when(blockedUntil, `${clock.until(blockedUntil)} left`),
         holder && small(` held by ${holder}`),
       ),
       td({ class: 'wide body', dir: 'auto' }, decodedBody ?? preview(body)),
       td({ class: 'number wide' }, receiveCount > 0 && `×${count(receiveCount)}`),
-      td({ class: 'number' }, when(sent, clock.since(sent))),
+      td({ class: 'number' }, when(first.sent, clock.since(first.sent))),
       td(
         { class: 'choices' },
         !server.readOnly && [
-          (state === 'inFlight' || isBehindBatch) &&
-            button({ type: 'button', onClick: () => this.release(name) }, 'Release'),
+          state === 'inFlight' && button({ type: 'button', onClick: () => this.release(name) }, 'Release'),
           button(
             {
               type: 'button',
               title: 'Delete the next message so that the one after it can be delivered',
-              onClick: () => this.skip(name, first),
+              onClick: () => this.skip(name, shown),
             },
             'Skip',
           ),
@@ -198,12 +197,12 @@ export class MessageGroupsScreen extends Component {
     ask({ title, action: 'Release', lookUp });
   }
 
-  /** @param {Message} first */
-  skip(name, first) {
+  /** @param {Message} shown */
+  skip(name, shown) {
     const title = `Skip the next message in ${name}?`;
     const lookUp = async () => {
       const batch = await this.inFlight(name);
-      const skipped = batch.length > 0 ? batch : [first];
+      const skipped = batch.length > 0 ? batch : [shown];
       return {
         run: question(this.props, 'delete', skipped).run,
         details: bodies(skipped),

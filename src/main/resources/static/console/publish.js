@@ -3,7 +3,7 @@ import { get } from './api.js';
 import { tags } from './elements.js';
 import { eventName } from './entries.js';
 import { Form } from './form.js';
-import { attributeFields, description, MESSAGE_LABELS, newId, textField } from './message-fields.js';
+import { attributeFields, description, filledAttributes, MESSAGE_LABELS, newId, textField } from './message-fields.js';
 import { Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
@@ -45,7 +45,8 @@ export class PublishForm extends Component {
   }
 
   ids() {
-    return { deduplicationId: this.props.topic.fifo ? newId() : undefined };
+    const { fifo, contentBasedDeduplication } = this.props.topic;
+    return { deduplicationId: fifo && !contentBasedDeduplication ? newId() : undefined };
   }
 
   change = (changes) => this.setState(changes);
@@ -58,7 +59,7 @@ export class PublishForm extends Component {
     this.setState({ id: undefined });
     const { id } = await this.props.publish({
       body,
-      attributes: attributes.filter(({ name, value }) => name || value),
+      attributes: filledAttributes(attributes),
       ...Object.fromEntries(fields),
     });
     this.setState({ id, ...this.ids() });
@@ -105,6 +106,8 @@ export class PublishForm extends Component {
               input({
                 type: 'text',
                 value: this.state[name] ?? '',
+                placeholder:
+                  name === 'deduplicationId' && topic.contentBasedDeduplication ? 'Derived from the body' : undefined,
                 spellcheck: false,
                 autocomplete: 'off',
                 onInput: (event) => this.change({ [name]: event.target.value }),

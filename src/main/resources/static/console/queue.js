@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { Activity } from './activity.js';
 import { QueueApi, server } from './api.js';
-import { redriveWarning, TaskNotice } from './bulk.js';
+import { actOnAll, redriveWarning, TaskNotice } from './bulk.js';
 import { CausesScreen } from './causes.js';
 import { Action } from './change.js';
 import { queueAddress } from './command.js';
@@ -29,16 +29,12 @@ const TABS = ['', 'visible', 'inFlight', 'delayed'];
 /**
  * The tabs of a queue, and whether the queue has each of them.
  *
- * @type {[view: string, label: string, isPart: (queue: Queue, group: ConsumerGroup) => boolean][]}
+ * @type {[view: string, label: string, isPart: (queue: Queue, isDead: boolean) => boolean][]}
  */
 const VIEWS = [
   ['message-groups', 'Message groups', (queue) => queue.fifo && queue.api !== 'OCI'],
   ['message-groups', 'Channels', (queue) => queue.fifo && queue.api === 'OCI'],
-  [
-    'causes',
-    'Causes',
-    (queue, group) => queue.sources.length > 0 || queue.subscriptionDeadLetters || Boolean(group.deadLettersOf),
-  ],
+  ['causes', 'Causes', (queue, isDead) => isDead || queue.sources.length > 0 || queue.subscriptionDeadLetters],
   ['groups', 'Consumer groups', (queue) => queue.api === 'OCI' && !queue.fifo],
   ['triggers', 'Triggers', (queue) => queue.mappings.length > 0],
   ['activity', 'Activity', () => true],
@@ -54,7 +50,7 @@ const REAL_TIME = new Clock();
 /** How long a finished background task stays visible, in milliseconds. */
 const RECENT = 10 * 60_000;
 
-/** @typedef {{ result?: string, edited?: Message }} QueueState */
+/** @typedef {{ result?: string, edited?: Message, hasDeadLetters?: boolean }} QueueState */
 
 /**
  * A queue, its messages, and one of them if the address names it.
@@ -71,6 +67,9 @@ export class QueueScreen extends Component {
   rates = new Rates();
 
   report = (result) => this.setState({ result });
+
+  /** Only the messages can tell, once the redrive policy or their source queue is gone. */
+  foundDeadLetters = () => this.state.hasDeadLetters || this.setState({ hasDeadLetters: true });
 
   /** @param {Queue} [before] */
   async load(before) {
@@ -118,7 +117,7 @@ export class QueueScreen extends Component {
         ? div({ class: 'empty' }, h1('Queue not found'), p(refusal.message), a({ href: address({}) }, 'All queues'))
         : this.details.notice();
     }
-    const { api, clock, report } = this;
+    const { api, clock, report, foundDeadLetters } = this;
     const props = { api, route: this.route(), queue, group: this.group(), clock, report };
     const { message } = props.route;
     return [
@@ -127,7 +126,11 @@ export class QueueScreen extends Component {
       queue.groups.length > 1 && this.groupMenu(queue),
       this.tabs(queue),
       view(props) ??
-        div({ class: `split ${message ? 'open' : ''}` }, h(MessageList, props), message && this.panel(props)),
+        div(
+          { class: `split ${message ? 'open' : ''}` },
+          h(MessageList, { ...props, foundDeadLetters }),
+          message && this.panel(props),
+        ),
     ];
   }
 
@@ -209,7 +212,7 @@ export class QueueScreen extends Component {
               },
               'Send message',
             ),
-            sources.length > 0 &&
+            (sources.length > 0 || (this.state.hasDeadLetters && !this.group().deadLettersOf)) &&
               button({ type: 'button', disabled: isMoving || visible === 0, onClick: this.redrive }, 'Redrive all'),
             button({ type: 'button', onClick: this.purge }, 'Purge'),
             !this.isGroupPage() && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'),
@@ -311,6 +314,7 @@ export class QueueScreen extends Component {
   tabs(queue) {
     const { filters } = this.props.route;
     const { view } = filters;
+    const isDead = Boolean(this.state.hasDeadLetters || this.group().deadLettersOf) || view === 'causes';
     const state = view ? undefined : (filters.state ?? '');
     const { visible, inFlight, delayed } = this.group();
     const counts = { '': total(this.group()), visible, inFlight, delayed };
@@ -328,7 +332,7 @@ export class QueueScreen extends Component {
           span({ class: 'count' }, count(counts[name])),
         ),
       ),
-      VIEWS.filter(([, , isPart]) => isPart(queue, this.group())).map(([name, title]) =>
+      VIEWS.filter(([, , isPart]) => isPart(queue, isDead)).map(([name, title]) =>
         a(
           {
             href: link({ state: '', view: name }),
@@ -371,9 +375,11 @@ export class QueueScreen extends Component {
 
   remove = () => {
     const queue = this.details.data;
+    const included = queue.deadLetters > 0 ? `, including ${deadLetters(queue.deadLetters)}` : '';
     ask({
       title: `Delete ${queue.name}?`,
-      text: 'This deletes the queue and all its messages.',
+      text: `This deletes the queue and all its messages${included}.`,
+      warning: queue.sources.length > 0 && `It is the dead-letter queue of ${queue.sources.join(', ')}.`,
       name: queue.name,
       action: 'Delete',
       run: async () => {
@@ -385,13 +391,18 @@ export class QueueScreen extends Component {
 
   redrive = () => {
     const queue = this.details.data;
+    const place = { api: this.api, queue, group: this.group(), report: this.report };
+    if (queue.sources.length === 0) {
+      actOnAll(place, 'redrive', {}, ''); // the API's own redrive needs a policy
+      return;
+    }
     const target = queue.sources.length === 1 ? queue.sources[0] : `their source queues (${queue.sources.join(', ')})`;
     ask({
       title: 'Redrive all dead letters?',
       text:
         `This returns ${messages(queue.visible)} to ${target},` +
         ' including any that are not shown here. Consumers can then receive them again.',
-      lookUp: async () => ({ warning: await redriveWarning({ api: this.api, queue, group: this.group() }, {}) }),
+      lookUp: async () => ({ warning: await redriveWarning(place, {}) }),
       action: 'Redrive',
       run: () => this.api.request('POST', '/redrive'),
     });

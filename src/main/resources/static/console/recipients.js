@@ -73,7 +73,7 @@ export function recipients(queue, group, isDirected, choose) {
   return fieldset(
     { class: 'destination recipients' },
     legend('Recipients'),
-    choice(true, `Only ${recipientName(queue, group)}`),
+    choice(true, `Only ${recipientName(queue, group)}${ownerOf(queue, group).enabled ? '' : ' (disabled)'}`),
     choose && choice(false, `Every group whose filter matches (${enabled.join(', ') || 'none is enabled'})`),
   );
 }

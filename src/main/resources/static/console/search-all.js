@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { get, server } from './api.js';
 import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js';
-import { mark, SearchField, tags } from './elements.js';
+import { mark, nameField, SearchField, tags } from './elements.js';
 import { addressInTail, eventName, howToRemember, keyOf, sourceName } from './entries.js';
 import { count, duration } from './format.js';
 import { PagedQuery } from './query.js';
@@ -10,28 +10,8 @@ import { selection } from './search.js';
 import { stateNames } from './states.js';
 import { excerpt } from './text.js';
 
-const {
-  a,
-  button,
-  div,
-  form,
-  h1,
-  h2,
-  input,
-  option,
-  p,
-  section,
-  select,
-  small,
-  span,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  time,
-  tr,
-} = tags;
+const { a, button, div, form, h1, h2, option, p, section, select, small, span, table, tbody, td, th, thead, time, tr } =
+  tags;
 
 const PAGE = 50;
 const MAX_RESULTS = 1000;
@@ -144,12 +124,10 @@ export class SearchScreen extends Component {
           KINDS.map(([key, title]) => option({ value: key }, title)),
         ),
         by &&
-          input({
-            type: 'text',
-            class: 'short',
-            'aria-label': 'Name',
+          nameField({
+            label: 'Name',
             value: name,
-            onChange: (event) => filter({ name: event.target.value }),
+            choose: (text) => filter({ name: text }),
             placeholder: by === 'body' ? 'customer.id' : 'name',
           }),
         h(SearchField, {

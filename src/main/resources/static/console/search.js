@@ -1,6 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { ColumnChooser, fieldPath } from './columns.js';
-import { SearchField, tags } from './elements.js';
+import { nameField, SearchField, tags } from './elements.js';
 import { CAUSES } from './reasons.js';
 import { filter } from './route.js';
 import { capitalized, groupWords, stateNames } from './states.js';
@@ -39,7 +39,7 @@ const restrictions = (api) => ({
  * @param {Filters} filters
  */
 export function selection({ by, name = '', value }) {
-  const path = by === 'body' ? fieldPath(name) : name.trim();
+  const path = by === 'body' ? fieldPath(name) : name;
   return by ? (path && value ? { [`${by}.${path}`]: value } : {}) : value?.trim() ? { search: value } : {};
 }
 
@@ -178,15 +178,14 @@ export class SearchForm extends Component {
         KINDS.map(([key, title]) => option({ value: key }, title)),
       ),
       by &&
-        input({
-          type: 'text',
-          class: 'short',
-          'aria-label': 'Name',
+        nameField({
+          label: 'Name',
           value: name,
-          onChange: changed('name'),
+          choose: (text) => filter({ name: text }),
           placeholder: by === 'body' ? 'customer.id' : 'name',
         }),
       h(SearchField, {
+        key: 'text',
         placeholder: by ? 'is exactly' : 'Search messages',
         label: 'Search text',
         value,

@@ -25,7 +25,8 @@ export class Settings extends Component {
 
   close = () => this.setState({ isOpen: false });
 
-  save = async (changes) => Object.keys(changes).length > 0 && this.props.api.request('PATCH', '', {}, changes);
+  save = async (changes) =>
+    Object.keys(changes).length > 0 && this.props.api.request('PATCH', '', { mergeTags: true }, changes);
 
   render() {
     const { queue } = this.props;

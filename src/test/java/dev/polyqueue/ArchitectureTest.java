@@ -433,7 +433,10 @@ class ArchitectureTest {
     static final ArchRule ONLY_FILE_READERS_USE_THE_YAML_AND_HOCON_PARSERS = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.polyqueue", "dev.polyqueue.api.aws.sqs.elasticmq", "dev.polyqueue.platform.yaml..")
+                    "dev.polyqueue",
+                    "dev.polyqueue.api.aws.sqs.elasticmq",
+                    "dev.polyqueue.platform.text",
+                    "dev.polyqueue.platform.yaml..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.snakeyaml..", "com.typesafe.config..")

@@ -234,7 +234,7 @@ public final class MessageBodies {
     }
 
     /** Null unless it is Base64 of printable text. */
-    private static @Nullable String fromBase64(String text) {
+    public static @Nullable String fromBase64(String text) {
         if (text.isEmpty() || text.length() % 4 != 0) {
             return null;
         }

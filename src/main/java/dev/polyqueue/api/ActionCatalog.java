@@ -24,6 +24,14 @@ public interface ActionCatalog {
         return Set.of();
     }
 
+    /** Whether requests for an action can name a queue. */
+    boolean namesQueue(String action);
+
+    /** Whether requests for an action can name a topic. */
+    default boolean namesTopic(String action) {
+        return false;
+    }
+
     /** Maps each single-message action to its batch form. */
     Map<String, String> batchActions();
 

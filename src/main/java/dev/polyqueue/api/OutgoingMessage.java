@@ -3,7 +3,9 @@ package dev.polyqueue.api;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attributes in any order
  * @param delay seconds until the message becomes visible; null to use the queue's delay
+ * @param systemAttributes only the trace context is used: {@code AWSTraceHeader} in SQS, and {@code traceparent},
+ *     {@code tracestate} and {@code baggage} in MNS
  */
 @JsonIgnoreProperties({
     "id",
@@ -25,7 +29,7 @@ import org.jspecify.annotations.Nullable;
     "receiveCount",
     "firstReceived",
     "deadLetterSource",
-    "systemAttributes",
+    "api",
     "history"
 })
 public record OutgoingMessage(
@@ -35,7 +39,14 @@ public record OutgoingMessage(
         @Nullable Integer priority,
         @Nullable String channel,
         @Nullable String messageGroup,
-        @Nullable String deduplicationId) {
+        @Nullable String deduplicationId,
+        @Nullable Map<String, @Nullable String> systemAttributes) {
+
+    /** The system attribute that holds the trace context in SQS. */
+    public static final String AWS_TRACE = "AWSTraceHeader";
+
+    /** Those that hold it in MNS. */
+    public static final List<String> MNS_TRACE = List.of("traceparent", "tracestate", "baggage");
 
     /**
      * An attribute, which OCI Queue calls a custom property and MNS a user property.
@@ -98,6 +109,27 @@ public record OutgoingMessage(
                 kept.contains(Field.PRIORITY) ? priority : null,
                 kept.contains(Field.CHANNEL) ? channel : null,
                 kept.contains(Field.MESSAGE_GROUP) ? messageGroup : null,
-                kept.contains(Field.DEDUPLICATION_ID) ? deduplicationId : null);
+                kept.contains(Field.DEDUPLICATION_ID) ? deduplicationId : null,
+                systemAttributes);
+    }
+
+    /** The value of a system attribute; null if there is none. */
+    public @Nullable String systemAttribute(String name) {
+        return systemAttributes == null ? null : systemAttributes.get(name);
+    }
+
+    /** A copy with the given system attributes, unless it has its own. */
+    public OutgoingMessage orSystemAttributes(Map<String, String> others) {
+        return systemAttributes != null
+                ? this
+                : new OutgoingMessage(
+                        body,
+                        attributes,
+                        delay,
+                        priority,
+                        channel,
+                        messageGroup,
+                        deduplicationId,
+                        new HashMap<>(others));
     }
 }

@@ -49,12 +49,17 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         return defaultOwner.region();
     }
 
-    /** The owner that a request names, with the defaults in place of nulls. */
+    /** The owner that a request names, with the defaults in place of nulls and of the account {@code default}. */
     public final Account owner(@Nullable String account, @Nullable String region) {
         return new Account(
                 provider(),
-                Objects.requireNonNullElse(account, defaultAccount()),
+                account == null || account.equals("default") ? defaultAccount() : account,
                 Objects.requireNonNullElse(region, defaultRegion()));
+    }
+
+    @Override
+    public boolean namesQueue(String action) {
+        return !action.startsWith("ListQueue");
     }
 
     /** The queue name that its owner chose. */
@@ -85,6 +90,16 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
     /** The fields that the queue's messages can have besides a body and attributes. */
     public abstract Set<OutgoingMessage.Field> messageFields(Queue queue);
+
+    /** The longest delay that a sender may ask for, in seconds. */
+    public int maxDelay() {
+        return 0;
+    }
+
+    /** Whether the API's SDKs send bodies in Base64, and decode those that they receive, unless told otherwise. */
+    public boolean hasBase64Bodies() {
+        return false;
+    }
 
     /** The message attribute types, the most common first; empty if the API's attributes have no type. */
     public abstract List<String> attributeTypes();

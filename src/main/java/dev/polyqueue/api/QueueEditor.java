@@ -18,7 +18,7 @@ public interface QueueEditor {
 
     Provider provider();
 
-    /** Creates a queue. If it already exists, the API's rules for its create action apply. */
+    /** Creates a queue. Fails if it already exists, even where the API's create action would succeed. */
     QueueKey create(Account owner, Map<String, ?> body);
 
     /** Changes the attributes that the body has. Its tags, if any, replace all existing tags. */

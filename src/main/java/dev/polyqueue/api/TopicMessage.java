@@ -20,6 +20,6 @@ public record TopicMessage(
 
     /** The part that a message for a queue has too. */
     public OutgoingMessage content() {
-        return new OutgoingMessage(body, attributes, null, null, null, messageGroup, deduplicationId);
+        return new OutgoingMessage(body, attributes, null, null, null, messageGroup, deduplicationId, null);
     }
 }

@@ -53,6 +53,12 @@ public final class RequestDeclaration {
         return refusing("must be created by separate requests", key);
     }
 
+    /** Reads a removed attribute as the value that unsets it, for a number, which cannot be empty. */
+    public RequestDeclaration clearedAs(String key, Object unset) {
+        fields.replace(key, "", unset);
+        return this;
+    }
+
     private RequestDeclaration refusing(String reason, String... keys) {
         for (String key : keys) {
             if (fields.containsKey(key)) {

@@ -61,28 +61,34 @@ class PagesIT {
 
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(
-            "README.md", List.of("Hello from SQS", "Hello from MNS"),
-            "docs/guides/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
+            "README.md",
+            List.of("Hello from SQS", "Hello from MNS"),
+            "docs/guides/first-message.md",
+            List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
             "docs/guides/mns.md",
-                    List.of(
-                            "<MessageBody>Hello</MessageBody>",
-                            "Hello\n",
-                            "<ActiveMessages>1<",
-                            "<InactiveMessages>1<",
-                            "<DelayMessages>1<",
-                            "old handle: 404\nnew handle: 204",
-                            "\"MessageBody\":\"Two\"",
-                            "\"MessageBody\":\"Hello in JSON\""),
-            "docs/guides/sns.md", List.of("Hello", "its filter policy does not match"),
-            "docs/guides/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
+            List.of(
+                    "<MessageBody>Hello</MessageBody>",
+                    "Hello\n",
+                    "<ActiveMessages>1<",
+                    "<InactiveMessages>1<",
+                    "<DelayMessages>1<",
+                    "old handle: 404\nnew handle: 204",
+                    "\"MessageBody\":\"Two\"",
+                    "\"MessageBody\":\"Hello in JSON\""),
+            "docs/guides/console.md",
+            List.of("found: order 42\n", "imported: 2\n", "redriven: 2\n", "deleted: 1\n"),
+            "docs/guides/sns.md",
+            List.of("Hello", "its filter policy does not match"),
+            "docs/guides/moving-from-localstack.md",
+            List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
             "docs/guides/oci-queue.md",
-                    List.of(
-                            "\"content\": \"Hello\"",
-                            "Hello from Node",
-                            "primary: [\"lunch\",\"server\"]",
-                            "large: [\"server\"]",
-                            "dead: [\"server\"]",
-                            """
+            List.of(
+                    "\"content\": \"Hello\"",
+                    "Hello from Node",
+                    "primary: [\"lunch\",\"server\"]",
+                    "large: [\"server\"]",
+                    "dead: [\"server\"]",
+                    """
                             duplicates: [False, False, True]
                             attempt 1: placed
                             second consumer: 409 ChannelBusy
@@ -91,11 +97,11 @@ class PagesIT {
                             dead letter: placed
                             """),
             "docs/guides/moving-from-elasticmq.md",
-                    List.of(
-                            "\"Body\": \"Hello\"",
-                            "/000000000000/from-elasticmq",
-                            "{\"name\":\"from-elasticmq\",\"statistics\":",
-                            "<Body>Hello again</Body>"));
+            List.of(
+                    "\"Body\": \"Hello\"",
+                    "/000000000000/from-elasticmq",
+                    "{\"name\":\"from-elasticmq\",\"statistics\":",
+                    "<Body>Hello again</Body>"));
 
     private static final Pattern OMISSION = Pattern.compile("(?m)^(//|#) \\.\\.\\.$");
     private static final Pattern SHELL_COMMENT = Pattern.compile("(^|[\\s;&|()])#");

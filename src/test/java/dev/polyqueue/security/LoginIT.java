@@ -242,6 +242,20 @@ class LoginIT {
     }
 
     @Test
+    void inABrowserEitherLoginReturnsToSwaggerUi() {
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/swagger-ui.html");
+            pages.logIn(TestUsers.VIEWER, TestUsers.PASSWORD);
+            pages.see(By.id("swagger-ui"));
+        }
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/swagger-ui.html");
+            pages.logInAtProvider("viewer");
+            pages.see(By.id("swagger-ui"));
+        }
+    }
+
+    @Test
     void inABrowserAnOperatorChangesWhatAViewerOnlySees() {
         try (LoginPages pages = new LoginPages(server.url())) {
             pages.open("/console/#/server");

@@ -245,7 +245,6 @@ class ReverseProxyIT {
         try (LoginPages pages = new LoginPages(nginx.url())) {
             pages.open("/swagger-ui.html");
             pages.logIn(TestUsers.OPERATOR, TestUsers.PASSWORD);
-            pages.see(By.linkText("API")).click();
 
             assertThat(tryOut(pages, document, operation)).startsWith("200");
             assertThat(pages.browser.requests()).allMatch(url -> url.startsWith(nginx.url() + "/"));

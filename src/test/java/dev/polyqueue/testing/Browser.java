@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Browser implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration PATIENCE = Duration.ofSeconds(Math.min(60, Patience.TIMEOUT.toSeconds()));
     static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
 

@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.auth.Credential;
 import dev.polyqueue.api.aws.auth.Signer;
+import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.protocol.ErrorResponse;
 import dev.polyqueue.api.aws.protocol.JsonProtocol;
 import dev.polyqueue.api.aws.protocol.Protocol;
@@ -104,6 +105,18 @@ public abstract class AwsCall extends ApiCall {
                 region,
                 credential.region() != null,
                 signer != null || open && !credential.keyId().isEmpty());
+    }
+
+    /**
+     * The caller of an action. Its region becomes a part of names, URLs and commands, so it must be a host name label.
+     */
+    public final AwsCaller validCaller() {
+        AwsCaller caller = caller();
+        if (!AwsSettings.isRegion(caller.region())) {
+            throw AwsError.INVALID_SIGNATURE.exception(
+                    "Credential should be scoped to a valid region, not '" + caller.region() + "'.");
+        }
+        return caller;
     }
 
     private @Nullable String unsignedAccount(Credential credential) {

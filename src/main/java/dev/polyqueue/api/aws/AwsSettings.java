@@ -54,6 +54,7 @@ public record AwsSettings(
 
     private static final String PARAMETER = "[^\\s=]+=";
     private static final String REGION = "[A-Za-z0-9-]{1,63}";
+    private static final java.util.regex.Pattern REGION_PATTERN = java.util.regex.Pattern.compile(REGION);
 
     /**
      * A keyword, or scheme, host and port without a trailing slash. Browsers send {@code null} for a page in a local
@@ -108,7 +109,7 @@ public record AwsSettings(
 
     /** Whether the text is a valid region name. */
     public static boolean isRegion(String text) {
-        return text.matches(REGION);
+        return REGION_PATTERN.matcher(text).matches();
     }
 
     /** The path of the public base URL, which a proxy may leave in the paths of requests. Empty if there is none. */

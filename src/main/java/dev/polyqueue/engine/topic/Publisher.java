@@ -4,6 +4,7 @@ import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
@@ -173,6 +174,12 @@ public final class Publisher {
 
         private final @Nullable FifoSequencing sequencing;
         private Reservation written = memory.reserve(0);
+
+        /** The number of messages in {@link #toQueues}. */
+        private int queued;
+
+        /** Their results, once they are committed. */
+        private List<SentMessage> sent = List.of();
         /** The memory reserved for {@link #firstAttempts}. */
         private long firstAttemptBytes;
 
@@ -190,7 +197,7 @@ public final class Publisher {
         CompletableFuture<Fanout> publish() {
             CompletableFuture<?> committed;
             try {
-                committed = commit();
+                committed = commit().thenAccept(results -> sent = results);
             } catch (RuntimeException failure) {
                 committed = CompletableFuture.failedFuture(failure);
             }
@@ -209,7 +216,7 @@ public final class Publisher {
                     .thenApply(done -> this);
         }
 
-        private CompletableFuture<?> commit() {
+        private CompletableFuture<List<SentMessage>> commit() {
             try {
                 for (int i = 0; i < entries.size(); i++) {
                     add(publications.get(i), entries.get(i));
@@ -308,8 +315,12 @@ public final class Publisher {
                         .sequenceWriters()
                         .add(sequence -> sender.writeSequence(push, message, sequence));
             }
-            toQueues.addAll(sender.route(queue, message));
-            report(push, result);
+            int index = queued;
+            for (SendRequest request : sender.route(queue, message)) {
+                toQueues.add(request);
+                queued += request.messages().size();
+            }
+            afterCommit.add(() -> attemptRunner.report(push, result.after(sent.get(index))));
         }
 
         private void report(Push push, Result result) {

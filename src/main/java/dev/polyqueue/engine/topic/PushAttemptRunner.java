@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -77,6 +78,14 @@ final class PushAttemptRunner {
 
         static Result delivered(Push push) {
             return new Result(Outcome.DELIVERED, null, push.topic().queueOf(push.subscription()), null);
+        }
+
+        /** The result once a queue has answered the send. */
+        Result after(SentMessage sent) {
+            return outcome == Outcome.DELIVERED && sent.duplicate()
+                    ? new Result(
+                            outcome, null, queue, "the queue discarded it, because it had seen its deduplication ID")
+                    : this;
         }
 
         /** The result when the dead-letter queue is missing or refuses the message. */

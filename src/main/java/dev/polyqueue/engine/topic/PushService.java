@@ -2,6 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.message.store.JointWrite;
@@ -69,17 +70,18 @@ class PushService implements MeterBinder, AutoCloseable {
      * @param committed runs after the commit, before observers hear of the queue messages; not run if the change is
      *     refused
      */
-    CompletableFuture<?> add(Add add, List<SendRequest> toQueues, Runnable committed) {
+    CompletableFuture<List<SentMessage>> add(Add add, List<SendRequest> toQueues, Runnable committed) {
         if (!toQueues.isEmpty()) {
             return messages.send(toQueues, jointly(add, committed));
         }
         CompletableFuture<Boolean> stored = add.pushes().isEmpty() && add.sequencing() == null
                 ? CompletableFuture.completedFuture(true)
                 : memory.whileReserved(add.bytes(), () -> submit(add));
-        return stored.thenAccept(applied -> {
+        return stored.thenApply(applied -> {
             if (applied) {
                 committed.run();
             }
+            return List.of();
         });
     }
 

@@ -18,6 +18,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
     /** Health checks need no slot: only a few wait at a time, and a busy server must not look dead. */
+    private static final String TOO_LARGE = "The body must not be larger than " + (ApiRequest.MAX_BODY_BYTES >> 20)
+            + " MiB. To import a larger file, send it in parts (split -l 1000 FILE) or use the console, which does that";
+
     private static final Pattern HEALTH = Pattern.compile("/health|/actuator/health(/\\w+)?");
 
     private final Supplier<ApiRouter> router;
@@ -51,7 +54,7 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
         if (hostRefusal.isPresent()) {
             Problem.of(403, "HostNotAllowed", hostRefusal.get()).writeTo(response);
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
-            response.sendError(413);
+            Problem.of(413, Problem.of(413).getCode(), TOO_LARGE).writeTo(response);
         } else if (request.isThrottled()
                 || !HEALTH.matcher(request.pathWithinApplication()).matches() && !request.tryTakeServerSlot()) {
             response.sendError(429);

@@ -29,6 +29,11 @@ public final class InvalidRequestException extends RuntimeException {
         return new InvalidRequestException(409, "Conflict", text);
     }
 
+    /** @param kind such as {@code queue} */
+    public static InvalidRequestException alreadyExists(String kind, String name) {
+        return new InvalidRequestException("The " + kind + " " + name + " already exists");
+    }
+
     /** A cloud API has refused the operation, with its own status and code. */
     public static InvalidRequestException refused(int status, String code, String text) {
         return new InvalidRequestException(status, code, text);

@@ -1,5 +1,7 @@
 package dev.polyqueue.security.login;
 
+import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
+
 import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -10,9 +12,14 @@ import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.DefaultRedirectStrategy;
+import org.springframework.security.web.util.matcher.OrRequestMatcher;
+import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /** Handles unauthenticated requests: redirects browsers to the login page, and challenges programs for HTTP Basic. */
 final class LoginEntryPoint implements AuthenticationEntryPoint {
+
+    private static final RequestMatcher SWAGGER_UI =
+            new OrRequestMatcher(pathPattern("/swagger-ui.html"), pathPattern("/swagger-ui/**"));
 
     private final boolean hasLoginPage;
 
@@ -30,7 +37,8 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
             return;
         }
         if (hasLoginPage && opensPage(request)) {
-            new DefaultRedirectStrategy().sendRedirect(request, response, LoginPaths.PAGE);
+            String next = SWAGGER_UI.matches(request) ? "?next=swagger-ui.html" : "";
+            new DefaultRedirectStrategy().sendRedirect(request, response, LoginPaths.PAGE + next);
             return;
         }
         // A page's scripts get no challenge, because the browser would open its own login dialog

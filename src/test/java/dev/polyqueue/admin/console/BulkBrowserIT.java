@@ -42,21 +42,13 @@ class BulkBrowserIT {
         pages.see(ROW);
     }
 
-    private List<String> bodies(String queue) {
-        return client.get("/" + queue + "/messages")
-                .at("/messages")
-                .valueStream()
-                .map(message -> message.at("/body").stringValue())
-                .toList();
-    }
-
     private void deadLetter(String queue, String body) {
         client.createQueue(queue + "-dead");
         String url = client.createQueueWithDeadLetters(queue, queue + "-dead");
         client.sendWithAttribute(url, body, "error", "Timeout");
         await().untilAsserted(() -> {
             client.sqs.receiveMessage(request -> request.queueUrl(url).visibilityTimeout(0));
-            assertThat(bodies(queue + "-dead")).containsExactly(body);
+            assertThat(client.bodies(queue + "-dead")).containsExactly(body);
         });
     }
 
@@ -75,7 +67,7 @@ class BulkBrowserIT {
         pages.press("Delete");
 
         pages.seeText("Deleted 2 messages.");
-        assertThat(bodies("chosen")).containsExactly("{\"n\":2}");
+        assertThat(client.bodies("chosen")).containsExactly("{\"n\":2}");
     }
 
     @Test
@@ -91,7 +83,7 @@ class BulkBrowserIT {
         pages.press("Delete");
 
         pages.seeText("Deleted 0 messages. Skipped 1 that had been received, moved or deleted in the meantime.");
-        assertThat(bodies("contested")).containsExactly("a");
+        assertThat(client.bodies("contested")).containsExactly("a");
     }
 
     @Test
@@ -114,7 +106,7 @@ class BulkBrowserIT {
         pages.press("Delete");
 
         pages.seeText("Deleted 60 messages.");
-        assertThat(bodies("many")).containsExactly("new order");
+        assertThat(client.bodies("many")).containsExactly("new order");
     }
 
     @Test
@@ -131,8 +123,8 @@ class BulkBrowserIT {
         pages.press("Send");
 
         pages.seeText("Sent to shop. The original was deleted.");
-        assertThat(bodies("shop")).containsExactly("{\"count\":2}");
-        assertThat(bodies("shop-dead")).isEmpty();
+        assertThat(client.bodies("shop")).containsExactly("{\"count\":2}");
+        assertThat(client.bodies("shop-dead")).isEmpty();
         assertThat(client.get("/shop/messages/"
                                 + client.get("/shop/messages")
                                         .at("/messages/0/key")

@@ -89,6 +89,23 @@ class ConsoleBrowserIT {
         return By.xpath("//a[@class='row'][contains(., '%s')]".formatted(text));
     }
 
+    /** Is here because a shared server's default accounts belong to other tests. */
+    @Test
+    void theDefaultAccountsAreNotSaidToRunInRealTimeWhileOneIsFrozen() {
+        String account = "?account=1234567890123456";
+        client.sendJson("POST", "/_polyqueue/clock/freeze" + account, "");
+        try {
+            pages.open("test");
+
+            pages.seeText("The clock for account 1234567890123456 is frozen");
+            pages.picture("default-clocks");
+            pages.press("Back to real time");
+            pages.seeText("Real time");
+        } finally {
+            client.sendJson("DELETE", "/_polyqueue/clock" + account, "");
+        }
+    }
+
     @Test
     void everyScreenWorksInLightDarkAndNarrowModesWithoutErrorsOrRequestsToOtherHosts() {
         pages.open("");

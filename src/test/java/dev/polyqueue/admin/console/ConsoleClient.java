@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.console;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
@@ -9,14 +11,21 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,6 +62,74 @@ final class ConsoleClient {
         String policy = "{\"deadLetterTargetArn\":\"arn:aws:sqs:us-east-1:%s:%s\",\"maxReceiveCount\":1}"
                 .formatted(account, deadLetterQueue);
         return createQueue(name, Map.of(QueueAttributeName.REDRIVE_POLICY, policy));
+    }
+
+    /** Creates a FIFO queue with messages in the group Ada. */
+    String createFifoQueue(String name, String... bodies) {
+        String queue = createQueue(
+                name,
+                Map.of(QueueAttributeName.FIFO_QUEUE, "true", QueueAttributeName.CONTENT_BASED_DEDUPLICATION, "true"));
+        for (String body : bodies) {
+            sqs.sendMessage(message -> message.queueUrl(queue).messageBody(body).messageGroupId("Ada"));
+        }
+        return queue;
+    }
+
+    /** Creates both queues, and returns the URL of the first, from which the messages have moved to the second. */
+    String createDeadLetters(String name, String deadLetterQueue, String... bodies) {
+        createQueue(deadLetterQueue);
+        String queue = createQueueWithDeadLetters(name, deadLetterQueue);
+        send(queue, bodies);
+        deadLetterAll(queue, deadLetterQueue, bodies.length);
+        return queue;
+    }
+
+    void deadLetterAll(String queue, String deadLetterQueue, int expected) {
+        await().until(() -> {
+            sqs.receiveMessage(
+                    request -> request.queueUrl(queue).maxNumberOfMessages(10).visibilityTimeout(0));
+            return bodies(deadLetterQueue).size() == expected;
+        });
+    }
+
+    /** Sends "order 0", "order 1" and so on. */
+    void sendMany(String name, int number) {
+        String queue = urlOf(name);
+        for (int start = 0; start < number; start += 10) {
+            List<SendMessageBatchRequestEntry> entries = IntStream.range(start, Math.min(number, start + 10))
+                    .mapToObj(i -> SendMessageBatchRequestEntry.builder()
+                            .id("m" + i)
+                            .messageBody("order " + i)
+                            .build())
+                    .toList();
+            sqs.sendMessageBatch(request -> request.queueUrl(queue).entries(entries));
+        }
+    }
+
+    /** Receives messages with all their attributes, and hides them for the rest of the test. */
+    List<Message> receive(String queue, int limit) {
+        return sqs.receiveMessage(request -> request.queueUrl(queue)
+                        .maxNumberOfMessages(limit)
+                        .visibilityTimeout(600)
+                        .messageAttributeNames("All")
+                        .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
+                .messages();
+    }
+
+    List<String> bodies(String name) {
+        return get("/" + name + "/messages")
+                .at("/messages")
+                .valueStream()
+                .map(message -> message.at("/body").stringValue())
+                .toList();
+    }
+
+    /** The address of a queue's page, after {@code #/}. */
+    String pathOf(String name) {
+        JsonNode queue = get("/" + name);
+        return Stream.of("api", "account", "region", "key")
+                .map(part -> queue.get(part).stringValue())
+                .collect(Collectors.joining("/"));
     }
 
     void send(String queue, String... bodies) {
@@ -150,5 +227,24 @@ final class ConsoleClient {
 
     String urlOf(String queue) {
         return sqs.getQueueUrl(request -> request.queueName(queue)).queueUrl();
+    }
+
+    /** Like {@link #post}, with any method, and with single quotes in the JSON. */
+    HttpResponse<String> change(String method, String path, String json) {
+        return sendJson(method, withAccount(path), json.replace('\'', '"'));
+    }
+
+    /** A field of the messages in a list. */
+    List<String> listed(String field, String path) {
+        return get(path)
+                .at("/messages")
+                .valueStream()
+                .map(message -> message.path(field).asString(""))
+                .toList();
+    }
+
+    /** Sends a request to the account's clock, such as {@code freeze}. */
+    void clock(String action, String json) {
+        sendJson("POST", "/_polyqueue/clock/" + action + "?account=" + account, json);
     }
 }

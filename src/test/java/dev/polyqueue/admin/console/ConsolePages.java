@@ -58,6 +58,23 @@ final class ConsolePages implements AutoCloseable {
                 .until(driver -> texts(selector).equals(List.of(expected)));
     }
 
+    void seeRows(int number) {
+        browser.await().until(ExpectedConditions.numberOfElementsToBe(By.cssSelector(".list a.row"), number));
+    }
+
+    /** Presses a button, and returns the text of the file that the page then offers to save. */
+    String download(String button) {
+        browser.driver().executeScript("""
+                URL.createObjectURL = (file) => {
+                  window.offered = file;
+                  HTMLAnchorElement.prototype.click = () => {};
+                };
+                """);
+        press(button);
+        return (String)
+                browser.await().until(driver -> browser.driver().executeScript("return window.offered?.text()"));
+    }
+
     private static By button(String text) {
         return By.xpath("//button[normalize-space()='%s']".formatted(text));
     }

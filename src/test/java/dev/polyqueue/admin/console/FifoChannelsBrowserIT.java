@@ -116,7 +116,7 @@ class FifoChannelsBrowserIT {
         pages.field("Busy only").click();
         pages.seeTexts(CHANNELS, "Ada", "Bob", "Zoë");
         pages.seeText("2 of 3 channels are busy");
-        pages.seeText("Waits for its batch");
+        pages.seeTexts(".message-groups td.body", "a2", "b1", "z1");
         pages.picture("oci-fifo-channels");
 
         pages.press("Release");

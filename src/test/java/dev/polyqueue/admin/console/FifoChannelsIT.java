@@ -117,6 +117,7 @@ class FifoChannelsIT {
                     get("/message-groups", "&blocked=true&search=" + ConsoleClient.encode("É") + "&order=" + order);
             assertThat(page.get("groups").findValuesAsString("name")).containsExactly(ODD);
             assertThat(page.at("/groups/0/first/state").stringValue()).isEqualTo("visible");
+            assertThat(page.at("/groups/0/blocker/body").asString("")).isEqualTo("a2");
             assertThat(Instant.parse(page.at("/groups/0/blockedUntil").stringValue()))
                     .isEqualTo(Instant.parse(page.get("now").stringValue()).plus(Duration.ofSeconds(600)));
         }

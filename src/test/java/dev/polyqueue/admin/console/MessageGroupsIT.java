@@ -81,8 +81,8 @@ class MessageGroupsIT {
 
         assertThat(names("")).containsExactly("second", "third", "first");
         assertThat(names("?order=received"))
-                .containsExactly(
-                        Map.of("2", "second", "3", "third", "4", "first").get(received.body()));
+                .hasSize(3)
+                .startsWith(Map.of("2", "second", "3", "third", "4", "first").get(received.body()));
         JsonNode page = client.get("/ordered.fifo/message-groups?limit=2");
         assertThat(names("?limit=2&after=" + page.at("/next").stringValue())).containsExactly("first");
     }

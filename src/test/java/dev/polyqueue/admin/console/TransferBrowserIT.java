@@ -50,6 +50,7 @@ class TransferBrowserIT {
         pages.see(By.linkText("Send message")).click();
         pages.see(By.partialLinkText("file")).click();
         pages.see(By.cssSelector("input[type=file]")).sendKeys(file.toString());
+        pages.press("Import");
 
         pages.seeText("Imported 1,198 messages from orders.ndjson. 2 lines were rejected.");
         pages.seeText("Line 700");
@@ -66,9 +67,9 @@ class TransferBrowserIT {
         pages.seeTexts("a.row", "pineapple", "apple");
 
         pages.see(By.cssSelector("thead .choice input")).click();
-        String link = pages.see(By.linkText("Export")).getAttribute("href");
-
-        assertThat(Http.get(link).body()).contains("\"apple\"", "\"pineapple\"").doesNotContain("\"pear\"");
+        assertThat(pages.download("Export"))
+                .contains("\"apple\"", "\"pineapple\"")
+                .doesNotContain("\"pear\"");
     }
 
     @Test

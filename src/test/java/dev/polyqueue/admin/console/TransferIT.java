@@ -167,7 +167,7 @@ class TransferIT {
 
         assertThat(done.at("/sent").intValue()).isEqualTo(1);
         Message received = mns.one();
-        assertThat(received.getMessageBodyAsRawString()).isEqualTo("moved");
+        assertThat(received.getMessageBody()).isEqualTo("moved");
         assertThat(received.getUserProperties().get("color").getStringValue()).isEqualTo("red");
 
         String back = client.request(

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.catalog;
 
 import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -29,6 +30,7 @@ import org.springframework.stereotype.Component;
 public final class QueueCatalog {
 
     private static final int MANY_QUEUES = 2_000;
+    private static final int MAX_CANDIDATES = 5;
     private static final Pacing READ_PACING = Pacing.times(20);
 
     /**
@@ -122,24 +124,42 @@ public final class QueueCatalog {
             matching = matching(reference);
         }
         if (matching.size() > 1) {
-            throw new InvalidRequestException("More than one queue is named " + reference.queue()
-                    + ". Add api, account or region to choose one: "
+            throw new InvalidRequestException("More than one queue is named " + reference.queue() + ". Choose one: "
                     + matching.stream()
-                            .limit(5)
-                            .map(entry -> entry.queue().key())
-                            .map(key -> "api=%s&account=%s&region=%s"
-                                    .formatted(key.provider().queueApi(), key.account(), key.region()))
+                            .limit(MAX_CANDIDATES)
+                            .map(entry -> address(entry.queue().key()))
                             .collect(Collectors.joining(", ")));
         }
         return matching.stream()
                 .findFirst()
                 .flatMap(entry -> queues.find(entry.queue().key()))
-                .orElseThrow(() -> InvalidRequestException.notFound("There is no queue named " + reference.queue()));
+                .orElseThrow(() -> InvalidRequestException.notFound(
+                        "There is no queue named " + reference.queue() + deadLetterHint(reference)));
+    }
+
+    /** The end of a URL that names exactly this queue. Only the key tells apart OCI queues with one display name. */
+    private static String address(QueueKey key) {
+        return "%s?api=%s&account=%s&region=%s"
+                .formatted(key.name(), key.provider().queueApi(), key.account(), key.region());
+    }
+
+    /** The screens call an OCI dead-letter group a queue, but to delete or purge "it" must not hit its whole queue. */
+    private String deadLetterHint(QueueReference reference) {
+        return all().stream()
+                .map(Entry::queue)
+                .filter(queue -> reference.isInScope(queue.key(), apis.of(queue)))
+                .filter(queue -> queue.allConsumerGroups().stream()
+                        .anyMatch(group -> group.isDeadLetterGroup()
+                                && shownName(queue, group).equals(reference.queue())))
+                .findFirst()
+                .map(queue -> ". For those dead letters, use the queue " + apis.queueName(queue) + " with group="
+                        + reference.queue())
+                .orElse("");
     }
 
     private List<Entry> matching(QueueReference reference) {
         return all().stream()
-                .filter(entry -> reference.matches(entry.queue().key(), entry.name()))
+                .filter(entry -> reference.matches(entry, apis.of(entry.queue())))
                 .toList();
     }
 
@@ -152,19 +172,63 @@ public final class QueueCatalog {
     /**
      * Finds a consumer group or dead-letter group of a queue.
      *
-     * @param name null for the primary consumer group
-     * @throws InvalidRequestException if there is no such group
+     * @param name its key, a name that the screens show, or its OCID. Null for the primary consumer group
+     * @throws InvalidRequestException if no group matches, or more than one
      */
-    public static ConsumerGroup consumerGroup(Queue queue, @Nullable String name) {
-        return name == null
-                ? queue.primary()
-                : queue.consumerGroup(name)
-                        .orElseThrow(() -> InvalidRequestException.notFound(
-                                "The queue has no consumer group named " + name + ". Its consumer groups are "
-                                        + String.join(
-                                                ", ",
-                                                queue.allConsumerGroups().stream()
-                                                        .map(ConsumerGroup::name)
-                                                        .toList())));
+    public ConsumerGroup consumerGroup(Queue queue, @Nullable String name) {
+        if (name == null) {
+            if (!queue.primary().enabled() && queue.consumerGroups().stream().anyMatch(ConsumerGroup::enabled)) {
+                throw new InvalidRequestException(
+                        "The queue's primary consumer group is disabled. Specify group as one of " + shownNames(queue));
+            }
+            return queue.primary();
+        }
+        return queue.consumerGroup(name).orElseGet(() -> consumerGroupByName(queue, name));
+    }
+
+    private ConsumerGroup consumerGroupByName(Queue queue, String name) {
+        List<ConsumerGroup> matching = queue.allConsumerGroups().stream()
+                .filter(group -> names(queue, group).contains(name))
+                .toList();
+        if (matching.isEmpty()) {
+            throw InvalidRequestException.notFound(
+                    "The queue has no consumer group named " + name + ". Its consumer groups are " + shownNames(queue));
+        }
+        if (matching.size() > 1) {
+            throw new InvalidRequestException("More than one group is named " + name + ". Choose one: "
+                    + matching.stream()
+                            .map(group -> "group=%s (%s %s)"
+                                    .formatted(
+                                            group.name(),
+                                            group.isDeadLetterGroup() ? "the dead letters of" : "the consumer group",
+                                            shownName(queue, queue.ownerOf(group))))
+                            .collect(Collectors.joining(", ")));
+        }
+        return matching.get(0);
+    }
+
+    private List<String> names(Queue queue, ConsumerGroup group) {
+        if (!(apis.of(queue) instanceof ConsumerGroupActions api)) {
+            return List.of();
+        }
+        return group.isDeadLetterGroup()
+                ? List.of(
+                        shownName(queue, group),
+                        ConsumerGroup.deadLetterGroup(api.groupName(queue, queue.ownerOf(group))))
+                : List.of(api.groupName(queue, group), api.groupId(queue, group));
+    }
+
+    private String shownName(Queue queue, ConsumerGroup group) {
+        if (group.isDeadLetterGroup()) {
+            return apis.of(queue).deadLetterQueueName(queue, group);
+        }
+        return apis.of(queue) instanceof ConsumerGroupActions api ? api.shortGroupName(queue, group) : group.name();
+    }
+
+    private String shownNames(Queue queue) {
+        return queue.allConsumerGroups().stream()
+                .map(group -> shownName(queue, group))
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console.catalog;
 
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.queue.QueueKey;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -7,9 +8,9 @@ import org.springdoc.core.annotations.ParameterObject;
 /**
  * The queue that a request names. Spring binds it from the path and the query.
  *
- * @param queue the queue's name or key. If it is ambiguous, add {@code api}, {@code account} or {@code region}
+ * @param queue the queue's name, key or OCID. If it is ambiguous, add {@code api}, {@code account} or {@code region}
  * @param api the queue's API. Default: any
- * @param account the queue's account. Required to change the queue or its messages
+ * @param account the queue's account, or {@code default}. Required to change the queue or its messages
  * @param region the queue's region. Default: any
  */
 @ParameterObject
@@ -30,10 +31,18 @@ public record QueueReference(
                 : new QueueKey(api.provider(), account, region, queue);
     }
 
-    boolean matches(QueueKey key, String name) {
-        return (queue.equals(name) || queue.equals(key.name()))
-                && (api == null || api.provider() == key.provider())
-                && (account == null || account.equals(key.account()))
+    boolean matches(QueueCatalog.Entry entry, QueueAdminAdapter adapter) {
+        QueueKey key = entry.queue().key();
+        return isInScope(key, adapter)
+                && (queue.equals(entry.name())
+                        || queue.equals(key.name())
+                        || queue.equals(adapter.queueId(entry.queue())));
+    }
+
+    /** Whether a queue has the API, account and region, whatever its name. */
+    boolean isInScope(QueueKey key, QueueAdminAdapter adapter) {
+        return (api == null || api.provider() == key.provider())
+                && (account == null || adapter.owner(account, null).id().equals(key.account()))
                 && (region == null || region.equals(key.region()));
     }
 }

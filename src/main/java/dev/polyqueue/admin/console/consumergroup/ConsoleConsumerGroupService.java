@@ -14,11 +14,15 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -71,12 +75,12 @@ class ConsoleConsumerGroupService {
 
     void change(QueueReference reference, String group, Map<String, @Nullable Object> attributes) {
         Queue queue = findToChange(reference);
-        editor.change(queue, QueueCatalog.consumerGroup(queue, group), attributes);
+        editor.change(queue, consumerGroup(queue, group), attributes);
     }
 
     void delete(QueueReference reference, String group) {
         Queue queue = findToChange(reference);
-        editor.delete(queue, QueueCatalog.consumerGroup(queue, group));
+        editor.delete(queue, consumerGroup(queue, group));
     }
 
     FilterTrial tryFilter(QueueReference reference, String filter, Map<String, String> parameters) {
@@ -88,7 +92,14 @@ class ConsoleConsumerGroupService {
                         parameter.getKey().substring(ATTRIBUTE.length()), "String", parameter.getValue()))
                 .toList();
         boolean selects = compiled.selects(new Attributes(attributes, Map.of()));
-        List<TriedMessage> tried = search.next(queue, queue.primary(), LATEST, null, MAX_TRIED).messages().stream()
+        NavigableMap<Long, FoundMessage> latest = new TreeMap<>(Comparator.reverseOrder()); // copies share an ID
+        for (ConsumerGroup group : queue.allConsumerGroups()) {
+            search.next(queue, group, LATEST, null, MAX_TRIED)
+                    .messages()
+                    .forEach(found -> latest.putIfAbsent(found.message().id(), found));
+        }
+        List<TriedMessage> tried = latest.values().stream()
+                .limit(MAX_TRIED)
                 .map(found -> tried(queue, found, compiled))
                 .toList();
         int selected = (int) tried.stream().filter(TriedMessage::selected).count();
@@ -105,6 +116,15 @@ class ConsoleConsumerGroupService {
                 view.id(),
                 view.body() == null ? "" : view.body(),
                 filter.selects(found.message().attributes()));
+    }
+
+    private ConsumerGroup consumerGroup(Queue queue, String name) {
+        ConsumerGroup group = catalog.consumerGroup(queue, name);
+        if (group.isDeadLetterGroup()) {
+            throw new InvalidRequestException(
+                    name + " holds dead letters. Change or delete its consumer group instead");
+        }
+        return group;
     }
 
     private Queue findToChange(QueueReference reference) {

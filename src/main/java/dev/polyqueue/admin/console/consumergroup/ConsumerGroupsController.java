@@ -48,7 +48,7 @@ class ConsumerGroupsController {
      * Changes a consumer group. The body is the same as for {@code addConsumerGroup}. Omitted attributes keep their
      * values.
      *
-     * @param group the {@code name} of a consumer group from {@code showQueue}
+     * @param group the consumer group's {@code name} or {@code displayName} from {@code showQueue}
      * @param attributes the settings, in queue file format
      */
     @PatchMapping("/groups/{group}")
@@ -63,7 +63,7 @@ class ConsumerGroupsController {
     /**
      * Deletes a consumer group and its messages.
      *
-     * @param group the {@code name} of a consumer group from {@code showQueue}
+     * @param group the consumer group's {@code name} or {@code displayName} from {@code showQueue}
      */
     @DeleteMapping("/groups/{group}")
     @ResponseStatus(HttpStatus.NO_CONTENT)

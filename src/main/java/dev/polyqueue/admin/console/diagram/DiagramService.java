@@ -20,6 +20,7 @@ import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
@@ -41,6 +42,7 @@ class DiagramService {
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(1);
 
     private final QueueCatalog catalog;
+    private final QueueService queues;
     private final QueueCountCache counts;
     private final TopicService topics;
     private final TopicApiRegistry topicApis;
@@ -49,12 +51,14 @@ class DiagramService {
 
     DiagramService(
             QueueCatalog catalog,
+            QueueService queues,
             QueueCountCache counts,
             TopicService topics,
             TopicApiRegistry topicApis,
             FunctionCatalog functions,
             ApiRegistry apis) {
         this.catalog = catalog;
+        this.queues = queues;
         this.counts = counts;
         this.topics = topics;
         this.topicApis = topicApis;
@@ -65,10 +69,10 @@ class DiagramService {
     Diagram diagram(String search, @Nullable String account) {
         AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
-        Stream<Entry> queues = catalog.all().stream()
+        Stream<Entry> shown = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()));
         DiagramGraph graph = new DiagramGraph();
-        counts.sorted(queues, QueueOrder.WORST, depths)
+        counts.sorted(shown, QueueOrder.WORST, depths)
                 .values()
                 .forEach(
                         entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
@@ -151,18 +155,30 @@ class DiagramService {
     private void addSubscription(DiagramGraph graph, String topicId, Topic topic, Subscription subscription) {
         SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
         QueueKey queue = topic.queueOf(subscription);
-        String target = queue == null
-                ? add(graph, subscriber(topicId + "/" + subscription.id(), topic, described.endpoint()))
-                : id(queue);
+        String endpointId = topicId + "/" + subscription.id();
         String failure = topicApis
                 .latestFailure(topic, subscription)
                 .map(Failure::reason)
                 .orElse(described.note());
+        String target;
+        if (queue == null) {
+            target = add(graph, subscriber(endpointId, topic, described.endpoint()));
+        } else if (isMissing(graph, queue)) {
+            target = add(graph, DiagramNode.ofEndpoint(endpointId, queue.name(), topic.key()));
+            failure = "The queue does not exist, so it gets no messages";
+        } else {
+            target = id(queue);
+        }
         graph.addEdge(DiagramEdge.subscription(topicId, target, described.filter(), failure));
         QueueKey deadLetterQueue = topic.deadLetterQueueOf(subscription);
         if (deadLetterQueue != null) { // starts at the topic, because the subscribed queue never had these messages
             graph.addEdge(DiagramEdge.deadLetters(topicId, id(deadLetterQueue), null));
         }
+    }
+
+    /** A queue without a node may also belong to an account that is not shown. */
+    private boolean isMissing(DiagramGraph graph, QueueKey queue) {
+        return !graph.hasNode(id(queue)) && queues.find(queue).isEmpty();
     }
 
     /** A function is found by its name alone, in the topic's account and region (Lambda contract section 5). */

@@ -55,9 +55,10 @@ class AllQueuesSearchService {
         if (!cursor.matches()) {
             throw new InvalidRequestException("after must be the next value from an earlier response");
         }
-        if (Stream.of("api", "region", "group").anyMatch(parameters::containsKey)) {
+        if (Stream.of("api", "region", "group", "except").anyMatch(parameters::containsKey)) {
             throw new InvalidRequestException(
-                    "This search covers all of an account's queues, so it does not accept api, region or group");
+                    "This search covers all of an account's queues, so it does not accept api, region or group,"
+                            + " nor except");
         }
         int firstId = Integer.parseInt(cursor.group(1));
         MessagePosition position = MessageKeys.parseCursor(cursor.group(2));

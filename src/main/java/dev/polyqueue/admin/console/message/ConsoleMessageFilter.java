@@ -11,6 +11,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Map.Entry;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * Selects messages by the parameters of a request, in two stages: the database finds candidates by their stored text,
@@ -57,6 +59,7 @@ public record ConsoleMessageFilter(
     private static final String ATTRIBUTE = "attribute.";
     private static final String WITHOUT = "withoutAttribute";
     private static final String WITHOUT_SOURCE = "withoutSource";
+    private static final String EXCEPT = "except";
 
     /** Matches texts that no JSON writer escapes, so the database can search for them literally. */
     private static final Pattern NEVER_ESCAPED = Pattern.compile("[A-Za-z0-9 _.:@-]+");
@@ -102,11 +105,14 @@ public record ConsoleMessageFilter(
                 exact = exact.and(message -> attribute(message, value) == null);
             } else if (name.equals(WITHOUT_SOURCE)) {
                 exact = exact.and(message -> !value.equals("true") || message.deadLetterSource() == null);
+            } else if (name.equals(EXCEPT)) {
+                Set<Long> excluded = excluded(value, api);
+                exact = exact.and(message -> !excluded.contains(message.id()));
             } else if (!OPTIONS.contains(name)) {
                 throw new InvalidRequestException("Unknown parameter " + name
                         + ". You can filter messages by search, state, sentAfter, sentBefore, messageGroup,"
-                        + " source, bodyContains, body.<field>, attribute.<name>, withoutAttribute and"
-                        + " withoutSource");
+                        + " source, bodyContains, body.<field>, attribute.<name>, withoutAttribute,"
+                        + " withoutSource and except");
             }
         }
         String messageGroup = parameters.getOrDefault("messageGroup", "");
@@ -176,6 +182,20 @@ public record ConsoleMessageFilter(
         return fields;
     }
 
+    /** Ignoring a mistyped ID would let a task delete the message that was to be spared. */
+    private static Set<Long> excluded(String messageIds, QueueAdminAdapter api) {
+        Set<Long> excluded = new HashSet<>();
+        for (String messageId : StringUtils.tokenizeToStringArray(messageIds, ",")) {
+            List<Long> ids = api.idsOf(messageId);
+            if (ids.isEmpty()) {
+                throw new InvalidRequestException(
+                        "except must be message IDs, separated by commas, but has " + messageId);
+            }
+            excluded.addAll(ids);
+        }
+        return excluded;
+    }
+
     private static MessageState state(@Nullable String name) {
         return switch (name == null ? "" : name) {
             case "" -> MessageState.ANY;
@@ -194,13 +214,14 @@ public record ConsoleMessageFilter(
         };
     }
 
-    private static long time(String name, @Nullable String text, long otherwise) {
+    /** Parses a parameter to epoch milliseconds. */
+    public static long time(String name, @Nullable String text, long otherwise) {
         if (text == null || text.isEmpty()) {
             return otherwise;
         }
         try {
             return OffsetDateTime.parse(text).toInstant().toEpochMilli();
-        } catch (DateTimeParseException notATime) {
+        } catch (DateTimeParseException | ArithmeticException notATime) {
             throw new InvalidRequestException(name + " must be a time such as " + Instant.EPOCH + ", not " + text);
         }
     }

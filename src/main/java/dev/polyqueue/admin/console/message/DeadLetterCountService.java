@@ -15,6 +15,7 @@ import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,9 +45,15 @@ class DeadLetterCountService {
     private final MessageSearchService search;
     private final ApiRegistry apis;
     private final DeadLetterCauseFinder causes;
+    private final ClockRegistry clocks;
 
     DeadLetterCountService(
-            QueueCatalog catalog, MessageSearchService search, ApiRegistry apis, DeadLetterCauseFinder causes) {
+            QueueCatalog catalog,
+            MessageSearchService search,
+            ApiRegistry apis,
+            DeadLetterCauseFinder causes,
+            ClockRegistry clocks) {
+        this.clocks = clocks;
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
@@ -60,7 +67,7 @@ class DeadLetterCountService {
         SearchCriteria all = ConsoleMessageFilter.of(Map.of(), apis.of(queue))
                 .withOrder(SearchOrder.NEWEST_FIRST, false)
                 .criteria();
-        return new Count(queue, QueueCatalog.consumerGroup(queue, group), all, by).continueAfter(start);
+        return new Count(queue, catalog.consumerGroup(queue, group), all, by).continueAfter(start);
     }
 
     private record Key(
@@ -98,6 +105,7 @@ class DeadLetterCountService {
             return new DeadLetterCounts(
                     List.copyOf(kinds.values()),
                     attributes,
+                    Instant.ofEpochMilli(clocks.now(queue.account())),
                     read,
                     position == null ? null : MessageKeys.format(position));
         }

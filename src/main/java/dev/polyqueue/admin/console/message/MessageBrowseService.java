@@ -68,14 +68,14 @@ class MessageBrowseService {
             int limit) {
         MessagePosition start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
-        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         return page(queue, chosen, causes.filter(parameters, queue, chosen), start, limit);
     }
 
     MessageView show(QueueReference reference, String key, @Nullable String group, boolean body) {
         MessagePosition position = MessageKeys.parse(key);
         Queue queue = catalog.find(reference);
-        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         Optional<FoundMessage> found = search.find(queue, chosen, position, body);
         @Nullable List<EventView> events = history == null ? null : history.of(queue, chosen, position.id());
         String id = apis.messageId(queue, position.id());
@@ -89,11 +89,16 @@ class MessageBrowseService {
                     mayBeDead ? causes.in(queue, chosen).apply(message).orElse(null) : null;
             return MessageView.complete(queue, id, found.get(), clocks.now(queue.account()), body, events, cause);
         }
-        if (events == null || events.isEmpty()) {
+        if (history == null || events == null || events.isEmpty()) {
             throw InvalidRequestException.notFound(
                     "Message " + id + " is no longer in the queue. It was deleted or moved, or it expired");
         }
-        return MessageView.gone(id, position, events);
+        return MessageView.gone(
+                queue,
+                id,
+                position,
+                events,
+                history.content(queue, position.id()).orElse(null));
     }
 
     /**

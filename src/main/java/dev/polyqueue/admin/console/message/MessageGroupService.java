@@ -9,20 +9,26 @@ import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;
 import dev.polyqueue.engine.message.search.MessageGroups;
 import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** Lists the message groups of a FIFO queue, with the clients that hold their first messages. */
+/** Lists the message groups of a FIFO queue, with the clients that block them. */
 @Service
 @ConditionalOnConsole
 class MessageGroupService {
@@ -69,34 +75,34 @@ class MessageGroupService {
             throw new InvalidRequestException(
                     apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
         }
-        MessageGroups found = search.groups(
-                queue, QueueCatalog.consumerGroup(queue, group), text.strip(), blocked, order.order(), after, limit);
-        return page(queue, found, limit);
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
+        MessageGroups found = search.groups(queue, chosen, text.strip(), blocked, order.order(), after, limit);
+        return page(queue, chosen, found, limit);
     }
 
-    private MessageGroupPage page(Queue queue, MessageGroups found, int limit) {
+    private MessageGroupPage page(Queue queue, ConsumerGroup chosen, MessageGroups found, int limit) {
         long now = clocks.now(queue.account());
         List<MessageGroup> groups = found.groups();
+        Map<String, FoundMessage> blockers = new HashMap<>();
+        groups.forEach(
+                group -> blocker(queue, chosen, group, now).ifPresent(blocker -> blockers.put(group.name(), blocker)));
         Map<Receive, String> known = holders(
                 queue,
-                groups.stream()
-                        .filter(group -> group.readyAt() > now)
-                        .map(MessageGroup::first)
-                        .filter(first -> first.receiveCount() > 0)
+                blockers.values().stream()
+                        .filter(blocker -> blocker.receiveCount() > 0)
                         .map(MessageGroupService::receive)
                         .collect(Collectors.toSet()));
-        List<MessageGroupView> views = groups.stream()
-                .map(group -> new MessageGroupView(
-                        group.name(),
-                        group.messages(),
-                        MessageView.inList(
-                                queue,
-                                apis.messageId(queue, group.first().message().id()),
-                                group.first(),
-                                now),
-                        group.readyAt() > now ? Instant.ofEpochMilli(group.readyAt()) : null,
-                        known.get(receive(group.first()))))
-                .toList();
+        List<MessageGroupView> views = new ArrayList<>();
+        for (MessageGroup group : groups) {
+            FoundMessage blocker = blockers.get(group.name());
+            views.add(new MessageGroupView(
+                    group.name(),
+                    group.messages(),
+                    view(queue, group.first(), now),
+                    group.readyAt() > now ? Instant.ofEpochMilli(group.readyAt()) : null,
+                    blocker == null ? null : view(queue, blocker, now),
+                    blocker == null ? null : known.get(receive(blocker))));
+        }
         long lastCursor = groups.size() < limit ? 0 : groups.get(limit - 1).cursor();
         return new MessageGroupPage(
                 views,
@@ -104,6 +110,24 @@ class MessageGroupService {
                 found.blocked(),
                 Instant.ofEpochMilli(now),
                 lastCursor == 0 ? null : String.valueOf(lastCursor));
+    }
+
+    /** In OCI Queue, a later message of the batch keeps the channel busy after the first is visible again. */
+    private Optional<FoundMessage> blocker(Queue queue, ConsumerGroup chosen, MessageGroup group, long now) {
+        if (group.readyAt() <= now) {
+            return Optional.empty();
+        }
+        if (group.first().state(now) != MessageState.VISIBLE) {
+            return Optional.of(group.first());
+        }
+        SearchCriteria inFlight = ConsoleMessageFilter.of(
+                        Map.of("state", "inFlight", "messageGroup", group.name()), apis.of(queue))
+                .criteria();
+        return search.next(queue, chosen, inFlight, null, 1).messages().stream().findFirst();
+    }
+
+    private MessageView view(Queue queue, FoundMessage found, long now) {
+        return MessageView.inList(queue, apis.messageId(queue, found.message().id()), found, now);
     }
 
     private static Receive receive(FoundMessage found) {

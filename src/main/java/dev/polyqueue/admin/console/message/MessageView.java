@@ -5,12 +5,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.history.TracedMessage;
+import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * A message as the console shows it.
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param binary whether {@code body} is Base64 because the body is not text
  * @param size the size of the whole body in bytes
  * @param visibleAt when the message becomes or became visible
- * @param deduplicationId absent in a list. OCI Queue does not keep it, so an export has the message ID instead
+ * @param deduplicationId absent in a list, and in OCI Queue, which does not keep it
  * @param deadLetterSource the queue that it was dead-lettered from
  * @param attributes the attributes that the sender set; absent in a list
  * @param systemAttributes the attributes that the API set; absent in a list
@@ -164,17 +168,15 @@ public record MessageView(
                 null,
                 null,
                 deduplicationId(message),
-                attributes(message),
-                systemAttributes(message),
+                attributes(message.attributes()),
+                systemAttributes(message.attributes()),
                 withoutMessage(history),
                 cause);
     }
 
-    /**
-     * The complete message without its decoded body and history, for an export file. OCI Queue does not keep
-     * deduplication IDs, but an import into a FIFO queue needs one, so the message ID stands in for it.
-     */
-    public static MessageView exported(Queue queue, String id, FoundMessage found, long now) {
+    /** The complete message without its decoded body and history, for an export file. */
+    public static MessageView exported(
+            Queue queue, String id, FoundMessage found, long now, @Nullable String deduplicationId) {
         Message message = found.message();
         return of(
                 queue,
@@ -185,9 +187,9 @@ public record MessageView(
                 null,
                 null,
                 null,
-                queue.hasFifoChannels() ? id : deduplicationId(message),
-                attributes(message),
-                systemAttributes(message),
+                deduplicationId,
+                attributes(message.attributes()),
+                systemAttributes(message.attributes()),
                 null,
                 null);
     }
@@ -203,12 +205,12 @@ public record MessageView(
         return fields;
     }
 
-    private static @Nullable String deduplicationId(Message message) {
+    public static @Nullable String deduplicationId(Message message) {
         return message.attributes().system().get(DEDUPLICATION);
     }
 
-    private static List<AttributeView> attributes(Message message) {
-        return message.attributes().user().stream().map(AttributeView::of).toList();
+    private static List<AttributeView> attributes(Attributes attributes) {
+        return attributes.user().stream().map(AttributeView::of).toList();
     }
 
     private static @Nullable String decodedPreview(byte[] body) {
@@ -216,19 +218,34 @@ public record MessageView(
         return decoded == null ? null : truncate(decoded, PREVIEW_LENGTH);
     }
 
-    private static Map<String, String> systemAttributes(Message message) {
-        Map<String, String> others = new TreeMap<>(message.attributes().system());
+    private static Map<String, String> systemAttributes(Attributes attributes) {
+        Map<String, String> others = new TreeMap<>(attributes.system());
         others.keySet().removeAll(List.of(GROUP, DEDUPLICATION, PRIORITY));
         return others;
     }
 
-    /** A message that is no longer in the queue. */
-    static MessageView gone(String id, MessagePosition position, List<EventView> history) {
-        String body = history.stream()
-                .map(EventView::body)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
+    /**
+     * A message that is no longer in the queue.
+     *
+     * @param content null if the history does not have it
+     */
+    static MessageView gone(
+            Queue queue,
+            String id,
+            MessagePosition position,
+            List<EventView> history,
+            @Nullable TracedMessage content) {
+        String body = content != null && content.body() != null
+                ? new String(content.body(), StandardCharsets.UTF_8)
+                : history.stream()
+                        .map(EventView::body)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+        Attributes attributes = content == null ? null : content.attributes();
+        String group =
+                content == null || !StringUtils.hasLength(content.messageGroup()) ? null : content.messageGroup();
+        boolean hasChannels = queue.settings().bucketing() == Bucketing.CHANNEL;
         return new MessageView(
                 id,
                 MessageKeys.format(position),
@@ -243,13 +260,13 @@ public record MessageView(
                 null,
                 null,
                 null,
+                attributes == null || hasChannels ? null : attributes.system().getOrDefault(GROUP, group),
+                null,
+                hasChannels ? group : null,
                 null,
                 null,
-                null,
-                null,
-                null,
-                null,
-                null,
+                attributes == null ? null : attributes(attributes),
+                attributes == null ? null : systemAttributes(attributes),
                 withoutMessage(history),
                 null);
     }

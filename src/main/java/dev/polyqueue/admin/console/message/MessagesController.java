@@ -33,7 +33,8 @@ class MessagesController {
      * {@code withoutAttribute=color}. {@code withoutSource=true} selects messages that were never dead-lettered, and
      * {@code cause=lateDelete} selects dead letters by the kind of their cause, or with {@code none} all others. Text
      * and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery
-     * envelopes. {@code field=customer.id,total} returns the values of up to 10 fields.
+     * envelopes. {@code field=customer.id,total} returns the values of up to 10 fields. {@code except} leaves out
+     * messages by their IDs, separated by commas.
      *
      * <p>If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are
      * listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.

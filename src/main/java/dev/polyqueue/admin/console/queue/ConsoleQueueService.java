@@ -30,6 +30,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -200,10 +201,25 @@ class ConsoleQueueService {
         return QueueView.of(catalog.currentEntry(queue), null, counts);
     }
 
-    void change(QueueReference reference, Map<String, @Nullable Object> attributes) {
+    void change(QueueReference reference, Map<String, @Nullable Object> attributes, boolean mergeTags) {
         Queue queue = catalog.findToChange(reference);
-        editor(queue.key().provider()).change(queue, attributes);
+        editor(queue.key().provider()).change(queue, mergeTags ? withPresentTags(attributes, queue) : attributes);
         catalog.refresh();
+    }
+
+    private static Map<String, @Nullable Object> withPresentTags(
+            Map<String, @Nullable Object> attributes, Queue queue) {
+        Map<String, @Nullable Object> merged = new LinkedHashMap<>(attributes);
+        for (String key : List.of("tags", "freeformTags")) {
+            if (attributes.get(key) instanceof Map<?, ?> changes) {
+                Map<Object, @Nullable Object> tags =
+                        new LinkedHashMap<>(queue.definition().tags());
+                tags.putAll(changes);
+                tags.values().removeIf(Objects::isNull);
+                merged.put(key, tags);
+            }
+        }
+        return merged;
     }
 
     void delete(QueueReference reference) {
@@ -217,7 +233,7 @@ class ConsoleQueueService {
         if (group == null) {
             queues.purge(queue.key());
         } else {
-            String chosen = QueueCatalog.consumerGroup(queue, group).name();
+            String chosen = catalog.consumerGroup(queue, group).name();
             queues.purge(queue.key(), each -> each.name().equals(chosen));
         }
     }

@@ -67,7 +67,7 @@ class QueuesController {
 
     /**
      * Creates a queue. The body uses the same format as a queue in a queue file ({@code docs/guides/queue-files.md}),
-     * and is validated by the queue's API.
+     * and is validated by the queue's API. Fails if an SQS or MNS queue with that name exists.
      *
      * @param api the new queue's API
      * @param account default: the API's default account
@@ -87,14 +87,18 @@ class QueuesController {
     /**
      * Changes a queue's attributes and tags. The body uses the same format as a queue in a queue file
      * ({@code docs/guides/queue-files.md}). Omitted attributes keep their values. Unlike in a file, {@code tags}
-     * replaces all existing tags. If any value is invalid, nothing changes.
+     * replaces all existing tags, unless you set {@code mergeTags}. If any value is invalid, nothing changes.
      *
+     * @param mergeTags whether to keep the tags that the body does not name. A tag whose value is null is removed
      * @param attributes the changes, in queue file format, without the name
      */
     @PatchMapping("/{queue}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void changeQueue(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
-        queues.change(reference, attributes);
+    void changeQueue(
+            QueueReference reference,
+            @RequestParam(defaultValue = "false") boolean mergeTags,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+        queues.change(reference, attributes, mergeTags);
     }
 
     /** Deletes a queue and all its messages. */

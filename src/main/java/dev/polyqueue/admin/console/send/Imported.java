@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param refused how many lines were not sent because the message was invalid or a duplicate
  * @param refusals the first 1,000 rejected lines, with the reasons
  * @param leftOut the fields that were dropped because this queue does not support them
+ * @param differences what else the stored messages could not keep, besides their IDs and send times
  * @param stoppedAt the first line that was not sent because the database did not respond; absent if the import
  *     finished
  */
@@ -22,4 +23,9 @@ record Imported(
         int refused,
         List<Refusal> refusals,
         Set<Field> leftOut,
-        @Nullable Integer stoppedAt) {}
+        List<DifferenceCount> differences,
+        @Nullable Integer stoppedAt) {
+
+    /** @param messages how many of the stored messages differ in this way */
+    record DifferenceCount(ImportDifference kind, int messages) {}
+}

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.send;
 
-import dev.polyqueue.admin.console.message.MessageView;
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.SearchPage;
@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,15 +28,16 @@ final class MessageExport {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Source source;
-    private final Function<FoundMessage, Optional<MessageView>> view;
+    private final Predicate<Message> isWanted;
+    private final Function<FoundMessage, ExportedMessage> converter;
     private final Set<Long> written = new HashSet<>();
     private @Nullable MessagePosition position;
     private boolean finished;
 
-    /** @param view converts a message for the file; empty to leave it out */
-    MessageExport(Source source, Function<FoundMessage, Optional<MessageView>> view) {
+    MessageExport(Source source, Predicate<Message> isWanted, Function<FoundMessage, ExportedMessage> converter) {
         this.source = source;
-        this.view = view;
+        this.isWanted = isWanted;
+        this.converter = converter;
     }
 
     /** Returns the next chunk, which may have no lines. Returns an empty optional at the end of the file. */
@@ -46,9 +48,8 @@ final class MessageExport {
     private Optional<byte[]> lines(SearchPage step) {
         StringBuilder lines = new StringBuilder();
         for (FoundMessage found : step.messages()) {
-            Optional<MessageView> message = view.apply(found);
-            if (message.isPresent() && written.add(found.message().id())) {
-                lines.append(JSON.writeValueAsString(message.get())).append('\n');
+            if (isWanted.test(found.message()) && written.add(found.message().id())) {
+                lines.append(JSON.writeValueAsString(converter.apply(found))).append('\n');
             }
         }
         position = step.end();

@@ -1,27 +1,25 @@
 package dev.polyqueue.admin.console.send;
 
-import dev.polyqueue.admin.InputErrors;
+import dev.polyqueue.admin.console.send.ImportConverter.Converted;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
-import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.text.TextFile;
 import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends the messages of an export file to a queue. Invalid lines are reported and skipped. */
@@ -35,7 +33,7 @@ class MessageImportService {
     /** All lines are parsed before the first is sent, and a short line takes many times its size in memory. */
     private static final int MAX_LINES = 50_000;
 
-    private record Line(int number, OutgoingMessage message) {}
+    private record Line(int number, Converted converted) {}
 
     private final MessageSender sender;
     private final ApiRegistry apis;
@@ -47,11 +45,8 @@ class MessageImportService {
         this.json = json;
     }
 
-    /**
-     * @param group see {@link MessageSender#send}
-     * @param file one JSON message per line
-     */
-    Imported importFile(Queue queue, @Nullable String group, byte[] file) {
+    /** @param file one JSON message per line */
+    Imported importFile(Queue queue, ImportOptions options, byte[] file) {
         String[] lines = text(file).split("\r?\n", MAX_LINES + 1);
         if (lines.length > MAX_LINES && !lines[MAX_LINES].isBlank()) {
             throw new InvalidRequestException(
@@ -60,7 +55,7 @@ class MessageImportService {
         if (Stream.of(lines).allMatch(String::isBlank)) {
             throw new InvalidRequestException("The file contains no messages");
         }
-        Import running = new Import(queue, group);
+        Import running = new Import(queue, options);
         return running.send(running.validLines(lines));
     }
 
@@ -72,45 +67,28 @@ class MessageImportService {
         }
     }
 
-    private OutgoingMessage parse(String line) {
-        try (JsonParser parser = JsonBody.open(line)) {
-            OutgoingMessage message = json.readValue(parser, OutgoingMessage.class);
-            if (message == null) {
-                throw new InvalidRequestException("The line must be a JSON object");
-            }
-            return message;
-        } catch (JacksonException invalid) {
-            throw new InvalidRequestException(InputErrors.ofJson("line", invalid));
-        }
-    }
-
     /** Collects the outcome of one import. */
     private final class Import {
 
         private final Queue queue;
-        private final @Nullable String group;
+        private final ImportOptions options;
         private final Set<Field> leftOut = EnumSet.noneOf(Field.class);
+        private final Map<ImportDifference, Integer> differences = new EnumMap<>(ImportDifference.class);
         private final List<Refusal> refused = new ArrayList<>();
         private int sent;
 
-        Import(Queue queue, @Nullable String group) {
+        Import(Queue queue, ImportOptions options) {
             this.queue = queue;
-            this.group = group;
+            this.options = options;
         }
 
         List<Line> validLines(String[] lines) {
-            Set<Field> supported = apis.of(queue).messageFields(queue);
+            ImportConverter converter = new ImportConverter(queue, options, apis, sender, json);
             List<Line> valid = new ArrayList<>();
             for (int i = 0; i < lines.length; i++) {
                 if (!lines[i].isBlank()) {
                     try {
-                        OutgoingMessage original = parse(lines[i]);
-                        original.fields().stream()
-                                .filter(field -> !supported.contains(field))
-                                .forEach(leftOut::add);
-                        OutgoingMessage message = original.only(supported);
-                        sender.check(queue, message);
-                        valid.add(new Line(i + 1, message));
+                        valid.add(new Line(i + 1, converter.convert(lines[i])));
                     } catch (InvalidRequestException invalid) {
                         refused.add(new Refusal(i + 1, String.valueOf(invalid.getMessage())));
                     }
@@ -137,11 +115,16 @@ class MessageImportService {
 
         private void sendBatch(List<Line> batch) {
             List<SendResult> results = sender.send(
-                    queue.key(), group, batch.stream().map(Line::message).toList());
+                    queue.key(),
+                    options.group(),
+                    batch.stream().map(line -> line.converted.message()).toList());
             for (int i = 0; i < results.size(); i++) {
                 String problem = results.get(i).problem();
                 if (problem == null) {
                     sent++;
+                    Converted converted = batch.get(i).converted();
+                    leftOut.addAll(converted.leftOut());
+                    converted.differences().forEach(difference -> differences.merge(difference, 1, Integer::sum));
                 } else {
                     refused.add(new Refusal(batch.get(i).number(), problem));
                 }
@@ -153,7 +136,15 @@ class MessageImportService {
                     .sorted(Comparator.comparingInt(Refusal::line))
                     .limit(MAX_REFUSALS)
                     .toList();
-            return new Imported(sent, refused.size(), first, leftOut, stoppedAt);
+            return new Imported(
+                    sent,
+                    refused.size(),
+                    first,
+                    leftOut,
+                    differences.entrySet().stream()
+                            .map(each -> new Imported.DifferenceCount(each.getKey(), each.getValue()))
+                            .toList(),
+                    stoppedAt);
         }
     }
 }

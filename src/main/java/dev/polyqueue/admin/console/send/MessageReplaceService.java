@@ -46,14 +46,19 @@ class MessageReplaceService {
             QueueReference reference, String key, @Nullable String group, boolean toSource, OutgoingMessage message) {
         MessagePosition position = MessageKeys.parse(key);
         Queue queue = catalog.findToChange(reference);
-        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         FoundMessage original = search.find(queue, chosen, position, false)
                 .filter(found -> found.position().equals(position))
                 .orElseThrow(() -> InvalidRequestException.conflict(
                         "The message has since been received, moved or deleted, so nothing was sent"));
         QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
         String recipient = destination.equals(queue.key()) ? chosen.name() : ConsumerGroup.PRIMARY;
-        SendResult sent = sender.send(destination, recipient, List.of(message)).get(0);
+        SendResult sent = sender.send(
+                        destination,
+                        recipient,
+                        List.of(message.orSystemAttributes(
+                                original.message().attributes().system())))
+                .get(0);
         return new Replacement(
                 sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.KEPT);
     }

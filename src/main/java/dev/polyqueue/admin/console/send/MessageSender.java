@@ -35,11 +35,13 @@ import org.springframework.stereotype.Service;
 @ConditionalOnConsole
 class MessageSender {
 
+    private final QueueCatalog catalog;
     private final QueueService queues;
     private final MessageService messages;
     private final ApiRegistry apis;
 
-    MessageSender(QueueService queues, MessageService messages, ApiRegistry apis) {
+    MessageSender(QueueCatalog catalog, QueueService queues, MessageService messages, ApiRegistry apis) {
+        this.catalog = catalog;
         this.queues = queues;
         this.messages = messages;
         this.apis = apis;
@@ -76,11 +78,15 @@ class MessageSender {
         return List.of(new SendRequest(
                 queue,
                 outgoing.stream().map(message -> api.newMessage(queue, message)).toList(),
-                queue.ownerOf(QueueCatalog.consumerGroup(queue, group))));
+                queue.ownerOf(catalog.consumerGroup(queue, group))));
     }
 
-    /** @throws InvalidRequestException if the API does not accept the message */
-    void check(Queue queue, OutgoingMessage message) {
+    /**
+     * Returns a message as it would be stored.
+     *
+     * @throws InvalidRequestException if the API does not accept the message
+     */
+    NewMessage check(Queue queue, OutgoingMessage message) {
         QueueAdminAdapter api = apis.of(queue);
         Set<Field> unsupported = message.fields();
         unsupported.removeAll(api.messageFields(queue));
@@ -99,7 +105,7 @@ class MessageSender {
                 throw new InvalidRequestException("The attribute " + attribute.name() + " appears twice. Remove one");
             }
         }
-        api.newMessage(queue, message);
+        return api.newMessage(queue, message);
     }
 
     private static String name(Field field) {

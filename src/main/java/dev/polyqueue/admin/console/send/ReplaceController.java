@@ -30,7 +30,8 @@ class ReplaceController {
     /**
      * Replaces a message with a corrected one. Stores the new message and then deletes the original, so both exist if
      * the server stops in between. Nothing is sent if the original was received, moved or deleted since
-     * {@code listMessages}. As in a redrive, only the original's consumer group gets the new message.
+     * {@code listMessages}. As in a redrive, only the original's consumer group gets the new message. It keeps
+     * the original's trace context, unless the body has {@code systemAttributes}.
      *
      * @param key the {@code key} of a message from {@code listMessages}
      * @param group a consumer group or dead-letter group. By default, the primary consumer group

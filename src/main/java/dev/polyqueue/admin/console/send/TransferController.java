@@ -65,7 +65,9 @@ class TransferController {
 
     /**
      * Downloads messages as a file. Selects messages the same way as {@code listMessages}, and includes their bodies.
-     * A message that is received during the export is still included exactly once. If the database stops responding,
+     * They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to
+     * 10,000. A message that is received during the export is still included exactly once.
+     * If the database stops responding,
      * the last line contains an {@code error} field.
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
@@ -101,16 +103,22 @@ class TransferController {
      *
      * @param group the only consumer group that gets the messages, whatever its filter. A dead-letter group stands
      *     for its consumer group. By default, every group whose filter matches
+     * @param messageGroup the message group or channel for lines that have none, which a FIFO queue needs
+     * @param convertBodies whether to Base64-encode the bodies that come into MNS from another API, and to decode those
+     *     that leave it. The MNS SDKs for Java, Python and PHP expect that
      */
     @PostMapping("/import")
     Imported importMessages(
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable String messageGroup,
+            @RequestParam(defaultValue = "true") boolean convertBodies,
             HttpServletRequest request,
             @RequestBody byte[] file) {
         if (!String.valueOf(request.getContentType()).startsWith(LINES)) {
             throw new InvalidRequestException("Send the lines with the header Content-Type: " + LINES);
         }
-        return imports.importFile(catalog.findToChange(reference), group, file);
+        return imports.importFile(
+                catalog.findToChange(reference), new ImportOptions(group, messageGroup, convertBodies), file);
     }
 }

@@ -56,7 +56,7 @@ class TailController {
      * test tools.
      *
      * @param id the message ID that API clients see
-     * @param account the account that owns the message's queue or topic
+     * @param account the account that owns the message's queue or topic, or {@code default}
      */
     @GetMapping("/message")
     PastMessage showPastMessage(@RequestParam String id, @RequestParam String account) {

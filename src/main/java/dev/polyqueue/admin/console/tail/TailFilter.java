@@ -23,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param searched the text to find in bodies; null if there is none
  * @param fields the paths of the JSON fields to show
+ * @param withPartialSkips whether to show that subscriptions skipped a message that another one selected
  */
 record TailFilter(
         Predicate<EventView> events,
         Predicate<RequestView> requests,
         @Nullable TextSearch searched,
-        List<String> fields) {
+        List<String> fields,
+        boolean withPartialSkips) {
 
     private static final String FIELD = "body.";
     private static final String ATTRIBUTE = "attribute.";
@@ -41,7 +43,9 @@ record TailFilter(
             "lateExtension",
             "invokeFailed",
             "pushFailed",
-            "pushAbandoned");
+            "pushAbandoned",
+            "confirmationFailed",
+            "skipped");
     /** Events after which a message cannot be listed where it was. Published messages can never be listed. */
     private static final Set<String> DEPARTURES =
             Set.of("deleted", "deadLettered", "redriven", "expired", "purged", "dropped", "published");
@@ -55,7 +59,8 @@ record TailFilter(
                 event -> true,
                 request -> true,
                 null,
-                ConsoleMessageFilter.fields(parameters.getOrDefault("field", "")));
+                ConsoleMessageFilter.fields(parameters.getOrDefault("field", "")),
+                !"problems".equals(parameters.get("show")));
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             if (!OTHER_PARAMETERS.contains(parameter.getKey())) {
                 filter = filter.and(parameter.getKey(), parameter.getValue());
@@ -126,7 +131,8 @@ record TailFilter(
                 hasEvents() && event != NO_EVENT ? events.and(event) : NO_EVENT,
                 hasRequests() && request != NO_REQUEST ? requests.and(request) : NO_REQUEST,
                 searched,
-                fields);
+                fields,
+                withPartialSkips);
     }
 
     /** Whether it can select any event. */
@@ -144,7 +150,7 @@ record TailFilter(
     }
 
     private TailFilter searching(TextSearch search) {
-        return new TailFilter(events, requests, search, fields);
+        return new TailFilter(events, requests, search, fields, withPartialSkips);
     }
 
     /** The part of a body around the match; null if there is none. */

@@ -102,6 +102,7 @@ class TailService {
                         .map(TailEntry::of)
                         .ifPresent(entries::add);
                 eventsByNumber.getOrDefault(number, List.of()).stream()
+                        .filter(event -> filter.withPartialSkips() || !event.isPartialSkip())
                         .map(event -> event.view().get())
                         .filter(filter.events())
                         .limit(limit - entries.size())
@@ -119,7 +120,11 @@ class TailService {
     }
 
     PastMessage pastMessage(String id, String account) {
-        List<EventView> events = history().of(account, id, MAX_MESSAGE_EVENTS);
+        List<EventView> events = apis.all().stream()
+                .map(api -> api.owner(account, null).id())
+                .distinct()
+                .flatMap(owner -> history().of(owner, id, MAX_MESSAGE_EVENTS).stream())
+                .toList();
         if (events.isEmpty()) {
             throw InvalidRequestException.notFound("Message " + id + " is no longer in the server's history");
         }

@@ -50,9 +50,12 @@ class BulkController {
 
     /**
      * Deletes, releases or redrives all matching messages. Selects messages the same way as {@code listMessages}, and
-     * then changes them in the background. Messages that are received, moved or deleted in between are skipped. Both
-     * {@code showTask} and {@code showQueue} report the progress.
+     * then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are
+     * messages in flight, unless you release them, select them with {@code state=inFlight}, or saw them in flight at
+     * {@code asOf}. Both {@code showTask} and {@code showQueue} report the progress.
      *
+     * @param asOf the {@code now} of the list that you looked at. Messages that arrived or were received later are left
+     *     alone
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      */
     @PostMapping("/tasks")
@@ -61,8 +64,9 @@ class BulkController {
             QueueReference reference,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable String asOf,
             @RequestBody @Valid TaskRequest request) {
-        return tasks.create(reference, parameters, group, request);
+        return tasks.create(reference, parameters, group, asOf, request);
     }
 
     /**

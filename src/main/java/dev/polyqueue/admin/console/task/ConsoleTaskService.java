@@ -5,6 +5,7 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
@@ -14,6 +15,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,19 +51,29 @@ class ConsoleTaskService {
                 request.messages().stream().map(MessageKeys::parse).distinct().toList();
         Queue queue = catalog.findToChange(reference);
         return tasks.apply(
-                queue,
-                QueueCatalog.consumerGroup(queue, group),
-                request.action().toBulkAction(),
-                positions);
+                queue, catalog.consumerGroup(queue, group), request.action().toBulkAction(), positions);
     }
 
     TaskView create(
-            QueueReference reference, Map<String, String> parameters, @Nullable String group, TaskRequest request) {
+            QueueReference reference,
+            Map<String, String> parameters,
+            @Nullable String group,
+            @Nullable String asOf,
+            TaskRequest request) {
         Queue queue = catalog.findToChange(reference);
-        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
-        ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
-        BulkTask task = tasks.create(queue, chosen, request.action().toBulkAction(), request.perSecond());
-        selector.begin(task, queue, chosen, filter, !Boolean.FALSE.equals(request.start()));
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
+        Map<String, String> criteria = new HashMap<>(parameters);
+        criteria.remove("asOf");
+        ConsoleMessageFilter filter = causes.filter(criteria, queue, chosen);
+        BulkAction action = request.action().toBulkAction();
+        TaskScope scope = new TaskScope(
+                action,
+                chosen.isDeadLetterGroup(),
+                filter.criteria().state(),
+                ConsoleMessageFilter.time("asOf", asOf, TaskScope.NOT_SEEN),
+                clocks.now(queue.account()));
+        BulkTask task = tasks.create(queue, chosen, action, request.perSecond());
+        selector.begin(task, queue, chosen, filter, scope, !Boolean.FALSE.equals(request.start()));
         return view(task);
     }
 

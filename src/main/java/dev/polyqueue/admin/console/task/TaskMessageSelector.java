@@ -1,13 +1,10 @@
 package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
-import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
-import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
-import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -48,10 +45,16 @@ final class TaskMessageSelector {
     }
 
     /** @param start whether to start the task once all messages are selected */
-    void begin(BulkTask task, Queue queue, ConsumerGroup consumerGroup, ConsoleMessageFilter filter, boolean start) {
+    void begin(
+            BulkTask task,
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            ConsoleMessageFilter filter,
+            TaskScope scope,
+            boolean start) {
         executor.execute(() -> {
             try {
-                if (select(task, queue, consumerGroup, filter)) {
+                if (select(task, queue, consumerGroup, filter, scope)) {
                     tasks.selected(task);
                     if (start) {
                         tasks.start(task.id(), null);
@@ -68,16 +71,15 @@ final class TaskMessageSelector {
     }
 
     /** Returns false if the task was cancelled. */
-    private boolean select(BulkTask task, Queue queue, ConsumerGroup consumerGroup, ConsoleMessageFilter filter) {
-        long startedAt = clocks.now(queue.account());
+    private boolean select(
+            BulkTask task, Queue queue, ConsumerGroup consumerGroup, ConsoleMessageFilter filter, TaskScope scope) {
         ConsoleMessageFilter all = filter.withOrder(SearchOrder.NEWEST_FIRST, false);
         MessagePosition position = null;
         do {
             SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP);
             List<MessagePosition> messages = step.messages().stream()
                     .filter(found -> filter.exact().test(found.message()))
-                    .filter(found -> isWanted(found, task.action(), clocks.now(queue.account()), startedAt))
-                    .map(FoundMessage::position)
+                    .flatMap(found -> scope.positionOf(found, clocks.now(queue.account())).stream())
                     .toList();
             if (!tasks.select(task, messages)) {
                 return false;
@@ -85,17 +87,5 @@ final class TaskMessageSelector {
             position = step.end();
         } while (position != null);
         return true;
-    }
-
-    /**
-     * Messages are read in descending order of the time when they become visible. A receive during the selection moves
-     * a message into the part that has been read, so it is not selected twice. The exception is its first receive,
-     * which also moves it to another bucket, so such messages are skipped here.
-     */
-    private static boolean isWanted(FoundMessage found, BulkAction action, long now, long startedAt) {
-        MessageState state = found.state(now);
-        return action == BulkAction.RELEASE
-                ? state != MessageState.VISIBLE
-                : state != MessageState.IN_FLIGHT || found.firstReceivedAt() < startedAt;
     }
 }

@@ -7,6 +7,7 @@ import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicAdminAdapter;
 import dev.polyqueue.api.TopicMessage;
+import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.queue.Provider;
@@ -98,6 +99,7 @@ class ConsoleTopicService {
                 topic.key().name(),
                 adapter.arn(topic),
                 topic.isFifo(),
+                Boolean.parseBoolean(topic.definition().attributes().get(TopicAttributes.CONTENT_BASED_DEDUPLICATION)),
                 Instant.ofEpochMilli(clocks.now(topic.key().account())),
                 Instant.ofEpochMilli(topic.createdAt()),
                 topic.definition().maximumMessageSize(),

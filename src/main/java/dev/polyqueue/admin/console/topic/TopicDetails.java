@@ -7,6 +7,7 @@ import java.util.Map;
 /**
  * A topic with its subscriptions.
  *
+ * @param contentBasedDeduplication whether a message without a deduplication ID gets one from its body
  * @param now the time on the account's clock
  * @param maximumMessageSize in bytes
  * @param unmatched how many messages were skipped by all of the topic's subscriptions, on this server since it started
@@ -18,6 +19,7 @@ record TopicDetails(
         String name,
         String arn,
         boolean fifo,
+        boolean contentBasedDeduplication,
         Instant now,
         Instant created,
         int maximumMessageSize,

@@ -8,7 +8,7 @@ import org.springdoc.core.annotations.ParameterObject;
  *
  * @param topic the topic name
  * @param api {@code SNS}, the default, or {@code MNS}
- * @param account default: the API's default
+ * @param account an account, or {@code default}. Default: the API's default
  * @param region default: the API's default
  */
 @ParameterObject

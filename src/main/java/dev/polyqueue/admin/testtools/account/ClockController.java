@@ -16,10 +16,12 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -51,8 +53,8 @@ class ClockController {
     }
 
     /**
-     * An account's clock. If the request covers more than one account, this is the first account's clock, in
-     * alphabetical order.
+     * An account's clock. If the request covers more than one account, this is the first clock that differs from real
+     * time, in alphabetical order.
      *
      * @param offset how far the clock is ahead of real time, as an ISO 8601 duration
      */
@@ -182,7 +184,11 @@ class ClockController {
         return getClock(accounts);
     }
 
-    private static String first(TestAccounts accounts) {
-        return accounts.names().stream().sorted().findFirst().orElseThrow();
+    private String first(TestAccounts accounts) {
+        Times times = clocks.times();
+        Predicate<String> isReal = account -> !clocks.isFrozen(account) && times.of(account) == times.service();
+        return accounts.names().stream()
+                .min(Comparator.<String, Boolean>comparing(isReal::test).thenComparing(Comparator.naturalOrder()))
+                .orElseThrow();
     }
 }

@@ -213,7 +213,7 @@ public record FaultRequest(
         return duration;
     }
 
-    /** The APIs that have the action and the error. */
+    /** The APIs that have the action, the kind of target and the error. */
     private Map<Api, ActionCatalog> apis(Effect effect, List<ActionCatalog> all) {
         List<ActionCatalog> found = all;
         if (action != null) {
@@ -228,12 +228,26 @@ public record FaultRequest(
                 KnownNames.checkAddressesGroup(action, found);
             }
         }
+        found = found.stream().filter(api -> canHitTarget(api, effect)).toList();
+        if (found.isEmpty()) {
+            throw new InvalidRequestException("This fault could never hit a request, because "
+                    + (action == null ? "no such request names" : action + " does not name")
+                    + (topic == null ? " a queue" : " a topic") + ". Specify another action or target");
+        }
         String code = errorCode();
         if (code != null) {
             String what = (action == null ? "There is" : action + " has") + " no error named " + code;
             found = KnownNames.apisWith(code, what, ActionCatalog::errors, found);
         }
         return found.stream().collect(Collectors.toUnmodifiableMap(ActionCatalog::api, api -> api));
+    }
+
+    private boolean canHitTarget(ActionCatalog api, Effect effect) {
+        return actions(api, effect, entries != null).stream()
+                .filter(each -> action == null || action.equals(each))
+                .anyMatch(each -> (queue == null || api.namesQueue(each))
+                        && (topic == null || api.namesTopic(each))
+                        && (consumerGroup == null || !api.consumerGroupActions().isEmpty()));
     }
 
     /** The actions of an API that a kind of fault can hit. */

@@ -64,6 +64,16 @@ public final class MessageHistory {
                 .toList());
     }
 
+    /** Returns what a message contained, unless it was sent before the server started or has been forgotten. */
+    public Optional<TracedMessage> content(Queue queue, long messageId) {
+        return history.read(Set.of(queue.account()), name -> 0).stream()
+                .filter(event -> event.type() != EventType.DEDUPLICATED
+                        && event.message().id() == messageId)
+                .map(event -> event.asDelivered().message())
+                .filter(message -> message.body() != null)
+                .findFirst();
+    }
+
     /** A message can have thousands of events, and a copy of its body in each would exhaust the heap. */
     private List<EventView> withOneBody(List<MessageEvent> events) {
         List<EventView> views = new ArrayList<>();
@@ -157,8 +167,9 @@ public final class MessageHistory {
      * An event whose view is built on demand, because building it decodes the body.
      *
      * @param number its position among all events and requests
+     * @param isPartialSkip whether it is about subscriptions that skipped a message that another one selected
      */
-    public record NumberedEvent(long number, Supplier<EventView> view) {}
+    public record NumberedEvent(long number, boolean isPartialSkip, Supplier<EventView> view) {}
 
     /**
      * Returns the latest events after the given number, oldest first, ignoring resets.
@@ -167,8 +178,14 @@ public final class MessageHistory {
      */
     public List<NumberedEvent> after(long number, @Nullable Set<String> accounts, int limit) {
         return history.latest(number, accounts, limit).stream()
-                .map(event -> new NumberedEvent(event.number(), () -> EventView.of(event, names)))
+                .map(event -> new NumberedEvent(event.number(), isPartialSkip(event), () -> EventView.of(event, names)))
                 .toList();
+    }
+
+    private static boolean isPartialSkip(MessageEvent event) {
+        return event.isNotSelected()
+                && event.source() instanceof InTopic in
+                && in.subscriptions().size() < in.topic().subscriptions().size();
     }
 
     /**

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * 1.9).
  *
  * @param keyId empty if there is no signature
- * @param region null if the signature names no region
+ * @param region null if the signature names no region. It has not been validated
  */
 public record Credential(String keyId, @Nullable String region) {
 
@@ -38,12 +38,12 @@ public record Credential(String keyId, @Nullable String region) {
         int date = scope.indexOf('/') + 1;
         int region = scope.indexOf('/', date) + 1;
         int end = scope.indexOf('/', region);
-        if (date <= 0 || region <= date || end <= region || end - region > Limits.MAX_REGION_CHARS) {
+        if (date <= 0 || region <= date || end <= region) {
             return NONE;
         }
-        String name = scope.substring(region, end);
-        return name.chars().allMatch(c -> c > ' ' && c <= '~')
-                ? new Credential(scope.substring(0, date - 1), name)
-                : NONE;
+        // One character past the limit keeps a long region invalid
+        return new Credential(
+                scope.substring(0, date - 1),
+                scope.substring(region, Math.min(end, region + Limits.MAX_REGION_CHARS + 1)));
     }
 }

@@ -4,6 +4,7 @@ import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.mns.Ids;
+import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.ErrorCode;
@@ -74,6 +75,16 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter {
     }
 
     @Override
+    public int maxDelay() {
+        return Limits.MAX_DELAY;
+    }
+
+    @Override
+    public boolean hasBase64Bodies() {
+        return true;
+    }
+
+    @Override
     public List<String> attributeTypes() {
         return PropertyValue.types();
     }
@@ -91,6 +102,16 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter {
     @Override
     public Set<String> actions() {
         return Set.copyOf(MnsKeys.ACTIONS);
+    }
+
+    @Override
+    public boolean namesQueue(String action) {
+        return action.matches("(?!ListQueue|Publish).*(Queue|Message|Resources).*");
+    }
+
+    @Override
+    public boolean namesTopic(String action) {
+        return action.matches("(?!ListTopic).*(Topic|[Ss]ubscri|Publish|Resources).*");
     }
 
     @Override

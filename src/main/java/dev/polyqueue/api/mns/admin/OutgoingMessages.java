@@ -28,7 +28,17 @@ public final class OutgoingMessages {
         children.add(new XmlElement(
                 "UserProperties",
                 "",
-                message.attributes().stream().map(OutgoingMessages::element).toList()));
+                message.attributes().stream()
+                        .map(each -> element("PropertyValue", each))
+                        .toList()));
+        children.add(new XmlElement(
+                "SystemProperties",
+                "",
+                OutgoingMessage.MNS_TRACE.stream()
+                        .map(name -> new Attribute(name, null, message.systemAttribute(name)))
+                        .filter(each -> each.value() != null)
+                        .map(each -> element("SystemPropertyValue", each))
+                        .toList()));
         return new XmlElement("Message", "", children);
     }
 
@@ -39,12 +49,12 @@ public final class OutgoingMessages {
         return new XmlElement("Message", "", children);
     }
 
-    private static XmlElement element(Attribute attribute) {
+    private static XmlElement element(String name, Attribute attribute) {
         List<XmlElement> children = new ArrayList<>();
         add(children, "Name", attribute.name());
         add(children, "Type", type(attribute.type()));
         add(children, "Value", Objects.toString(attribute.value(), ""));
-        return new XmlElement("PropertyValue", "", children);
+        return new XmlElement(name, "", children);
     }
 
     private static void add(List<XmlElement> children, String name, @Nullable Object value) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.provisioning;
 
 import dev.polyqueue.api.QueueEditor;
+import dev.polyqueue.api.mns.Creation;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
 import dev.polyqueue.api.mns.queue.MnsQueueService;
@@ -10,6 +11,7 @@ import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
 import java.util.Map;
@@ -41,12 +43,15 @@ class MnsQueueEditor implements QueueEditor {
                 .ownedBy(owner)
                 .read((value, problems) ->
                         DeclaredQueue.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
-        queues.create(
+        Creation creation = queues.create(
                 queue.key(),
                 Objects.requireNonNullElse(queue.type(), QueueType.NORMAL),
                 queue.attributes(),
                 Objects.requireNonNullElse(queue.policy(), DlqPolicy.OFF),
                 Objects.requireNonNullElse(queue.tags(), Map.of()));
+        if (creation == Creation.EXISTED) {
+            throw InvalidRequestException.alreadyExists("queue", queue.key().name());
+        }
         return queue.key();
     }
 

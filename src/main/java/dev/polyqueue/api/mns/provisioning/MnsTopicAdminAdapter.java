@@ -3,6 +3,7 @@ package dev.polyqueue.api.mns.provisioning;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicAdminAdapter;
 import dev.polyqueue.api.TopicMessage;
+import dev.polyqueue.api.mns.Creation;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.admin.OutgoingMessages;
 import dev.polyqueue.api.mns.error.MnsException;
@@ -59,7 +60,9 @@ class MnsTopicAdminAdapter implements TopicAdminAdapter {
                 .withoutNested(DeclaredTopic.SUBSCRIPTIONS)
                 .read((value, problems) ->
                         DeclaredTopic.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
-        topics.create(topic.key(), topic.attributes(), topic.definition().tags());
+        if (topics.create(topic.key(), topic.attributes(), topic.definition().tags()) == Creation.EXISTED) {
+            throw InvalidRequestException.alreadyExists("topic", topic.key().name());
+        }
         return topic.key();
     }
 

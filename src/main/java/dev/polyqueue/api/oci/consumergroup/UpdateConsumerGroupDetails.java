@@ -31,7 +31,7 @@ public record UpdateConsumerGroupDetails(
 
         @Tags @Nullable DefinedTags definedTags) {
 
-    static final int INHERIT_QUEUE_COUNT = -1;
+    public static final int INHERIT_QUEUE_COUNT = -1;
 
     /** Returns the definition of a consumer group with these attributes changed. */
     public ConsumerGroupDefinition applyTo(ConsumerGroupDefinition before) {

@@ -83,6 +83,7 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
     @Override
     public void change(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> body) {
         UpdateConsumerGroupDetails changes = new RequestDeclaration(body)
+                .clearedAs("deadLetterQueueDeliveryCount", UpdateConsumerGroupDetails.INHERIT_QUEUE_COUNT)
                 .read((value, problems) ->
                         reader(problems).readChanges(value, "an OCI consumer group", UpdateConsumerGroupDetails.class));
         consumerGroups.update(new OciConsumerGroup(new OciQueue(queue), consumerGroup), changes, Precondition.NOT_BUSY);

@@ -4,6 +4,6 @@ package dev.polyqueue.engine.message.search;
 public enum MessageGroupOrder {
     /** By the time when the group's first message was sent. */
     OLDEST_FIRST,
-    /** By the receive count of the group's first message, leaving out those never received. There is only one page. */
+    /** By the receive count of the group's first message. There is only one page. */
     MOST_RECEIVED_FIRST
 }

@@ -221,7 +221,7 @@ class MessageSearchRepository {
                 ORDER BY sequence LIMIT 1) AS first
               WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.consumer_group_id = :consumerGroupId
                 AND ready_at > :readyAfter AND ${hasMessages(ready_at)}
-                AND first.receive_count > 0 AND (:pattern = '' OR fifo_message_group.message_group ~ :pattern)
+                AND (:pattern = '' OR fifo_message_group.message_group ~ :pattern)
                 AND position(:exact IN fifo_message_group.message_group) > 0
               ORDER BY first.receive_count DESC, first.sequence LIMIT :limit) AS first
             CROSS JOIN LATERAL (

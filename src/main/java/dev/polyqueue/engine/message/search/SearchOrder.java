@@ -14,8 +14,8 @@ public enum SearchOrder {
     /** The reverse of {@link #LAST_SENT_FIRST}. */
     FIRST_SENT_FIRST,
     /**
-     * The oldest first, with received messages after the others. A message that is received during the search is then
-     * not missed, but it may be returned twice.
+     * Like {@link #FIRST_SENT_FIRST}, but if there are too many messages to sort, the received ones come last. A
+     * message that is received during the search is then not missed, but it may be returned twice.
      */
     AT_LEAST_ONCE;
 
@@ -24,6 +24,6 @@ public enum SearchOrder {
     }
 
     boolean isBySending() {
-        return this == LAST_SENT_FIRST || this == FIRST_SENT_FIRST;
+        return this == LAST_SENT_FIRST || this == FIRST_SENT_FIRST || this == AT_LEAST_ONCE;
     }
 }

@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.AwsSettings;
 import org.junit.jupiter.api.Test;
 
 class CredentialTest {
@@ -10,7 +11,7 @@ class CredentialTest {
     @Test
     void aRegionIsNoLongerThanAHostNameLabel() {
         assertThat(regionOf("r".repeat(63))).hasSize(63);
-        assertThat(regionOf("r".repeat(64))).isEmpty();
+        assertThat(AwsSettings.isRegion(regionOf("r".repeat(5_000)))).isFalse();
     }
 
     private static String regionOf(String name) {

@@ -67,7 +67,7 @@ public record FifoQueue(TestServer server, String account, RawOci http, String i
         return Long.toString(ACCOUNTS.incrementAndGet());
     }
 
-    static RawOci http(TestServer server, String account) {
+    public static RawOci http(TestServer server, String account) {
         return http(server.url(), account);
     }
 

@@ -63,4 +63,9 @@ class LambdaActionCatalog implements ActionCatalog {
     public RuntimeException error(String code) {
         return new AwsException(Objects.requireNonNull(ERRORS.get(code)), "This error was requested by a test.");
     }
+
+    @Override
+    public boolean namesQueue(String action) {
+        return action.equals("CreateEventSourceMapping") || action.equals("ListEventSourceMappings");
+    }
 }

@@ -43,7 +43,7 @@ class LambdaArgumentResolver implements ApiArgumentResolver {
         LambdaCall call = (LambdaCall) ApiCall.of(webRequest);
         Class<?> type = parameter.getParameterType();
         if (type == AwsCaller.class) {
-            return call.caller();
+            return call.validCaller();
         }
         return type == List.class
                 ? call.parameterValues(Objects.requireNonNull(parameter.getParameterName()))

@@ -88,8 +88,8 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
                 .withoutNested(TopicReader.SUBSCRIPTIONS)
                 .read((value, problems) -> TopicReader.read(value, settings, AccountMapping.AS_DECLARED, problems));
         return topics.create(topic.key(), topic.definition(clocks.now(owner.id())))
-                .orElseThrow(() ->
-                        new InvalidRequestException("The topic " + topic.key().name() + " already exists"))
+                .orElseThrow(() -> InvalidRequestException.alreadyExists(
+                        "topic", topic.key().name()))
                 .key();
     }
 

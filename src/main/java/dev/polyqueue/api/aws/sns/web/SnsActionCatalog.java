@@ -69,4 +69,14 @@ class SnsActionCatalog implements ActionCatalog {
     public RuntimeException error(String code) {
         return new AwsException(Objects.requireNonNull(ERRORS.get(code)), "This error was requested by a test.");
     }
+
+    @Override
+    public boolean namesQueue(String action) {
+        return false;
+    }
+
+    @Override
+    public boolean namesTopic(String action) {
+        return !action.equals("ListTopics") && !action.equals("ListSubscriptions");
+    }
 }

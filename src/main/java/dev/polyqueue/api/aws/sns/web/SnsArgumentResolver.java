@@ -48,7 +48,7 @@ class SnsArgumentResolver implements ApiArgumentResolver {
             @Nullable WebDataBinderFactory binders) {
         SnsCall call = (SnsCall) ApiCall.of(webRequest);
         if (parameter.getParameterType() == AwsCaller.class) {
-            return call.caller();
+            return call.validCaller();
         }
         Object request = call.bind(parameter.getParameterType());
         if (parameter.hasParameterAnnotation(Valid.class)) {

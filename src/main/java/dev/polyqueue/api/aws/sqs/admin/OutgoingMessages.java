@@ -25,6 +25,7 @@ final class OutgoingMessages {
         Map<String, MessageAttributeValue> attributes = new LinkedHashMap<>();
         message.attributes()
                 .forEach(attribute -> attributes.put(Objects.toString(attribute.name(), ""), value(attribute)));
+        String trace = message.systemAttribute(OutgoingMessage.AWS_TRACE);
         return new SendMessageRequest(
                 null,
                 Objects.toString(message.body(), ""),
@@ -32,7 +33,9 @@ final class OutgoingMessages {
                 message.messageGroup(),
                 message.deduplicationId(),
                 attributes,
-                Map.of());
+                trace == null
+                        ? Map.of()
+                        : Map.of(OutgoingMessage.AWS_TRACE, MessageAttributeValue.ofText("String", trace)));
     }
 
     private static MessageAttributeValue value(Attribute attribute) {

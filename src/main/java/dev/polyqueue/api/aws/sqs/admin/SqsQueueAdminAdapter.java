@@ -100,6 +100,11 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
     }
 
     @Override
+    public int maxDelay() {
+        return QueueAttribute.DELAY_SECONDS.max();
+    }
+
+    @Override
     public List<String> attributeTypes() {
         return OutgoingMessages.TYPES;
     }

@@ -5,6 +5,7 @@ import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
 import dev.polyqueue.engine.account.Account;
@@ -13,10 +14,12 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.stereotype.Service;
 
 /** Creates and changes SQS queues for the console, with the reader and the checks of queue files. */
@@ -44,8 +47,12 @@ class SqsQueueEditor implements QueueEditor {
             DeclaredQueue read = QueueReader.read(value, settings, AccountMapping.AS_DECLARED, problems);
             return read == null ? null : checkReferences(read, problems);
         });
-        queues.find(queue.key()).ifPresent(existing -> checkSameDestinations(queue, existing));
-        sqs.create(queue.draft(), queue.attributes());
+        Optional<Queue> existing = queues.find(queue.key());
+        existing.ifPresent(found -> checkSameDestinations(queue, found));
+        sqs.create(queue.draft(), queue.attributes()); // names the attribute in which an existing queue differs
+        if (existing.isPresent()) {
+            throw InvalidRequestException.alreadyExists("queue", queue.key().name());
+        }
         return queue.key();
     }
 
@@ -62,6 +69,9 @@ class SqsQueueEditor implements QueueEditor {
     @Override
     public void change(Queue queue, Map<String, ?> body) {
         DeclaredQueue changes = new RequestDeclaration(body)
+                .clearedAs(
+                        QueueAttribute.KMS_DATA_KEY_REUSE_PERIOD_SECONDS.wireName(),
+                        QueueAttributes.DEFAULT_KEY_REUSE_SECONDS)
                 .unchangeable(QueueReader.NAME, Placement.ACCOUNT, Placement.REGION, QueueReader.FIFO_QUEUE)
                 .read((value, problems) -> checkReferences(QueueReader.readChanges(value, queue, problems), problems));
         sqs.change(queue.key(), before -> {

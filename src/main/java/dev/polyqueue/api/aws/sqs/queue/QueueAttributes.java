@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueAttributes {
 
     private static final String MESSAGE_GROUP_SCOPE = "messageGroup";
-    private static final String DEFAULT_KEY_REUSE_SECONDS = "300";
+    public static final String DEFAULT_KEY_REUSE_SECONDS = "300";
 
     private QueueAttributes() {}
 

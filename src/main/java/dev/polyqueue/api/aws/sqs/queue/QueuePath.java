@@ -1,7 +1,6 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +100,7 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
 
     /** Whether a part of a host name looks like a region, as {@code eu-west-1} does and {@code example} does not. */
     private static boolean isRegion(String label) {
-        return label.length() <= Limits.MAX_REGION_CHARS
+        return AwsSettings.isRegion(label)
                 && label.indexOf('-') > 0
                 && Character.isDigit(label.charAt(label.length() - 1));
     }

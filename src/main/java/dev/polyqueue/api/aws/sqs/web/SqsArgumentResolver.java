@@ -48,12 +48,12 @@ class SqsArgumentResolver implements ApiArgumentResolver {
             @Nullable WebDataBinderFactory binders) {
         SqsCall call = (SqsCall) ApiCall.of(webRequest);
         if (parameter.getParameterType() == AwsCaller.class) {
-            return call.caller();
+            return call.validCaller();
         }
         Object request = call.bind(parameter.getParameterType());
         if (parameter.hasParameterAnnotation(Valid.class)) {
             validator.firstViolation(request, "").ifPresent(violation -> {
-                checkQueue(request, call.caller());
+                checkQueue(request, call.validCaller());
                 throw violation.error();
             });
         }

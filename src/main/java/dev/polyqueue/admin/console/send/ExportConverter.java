@@ -1,0 +1,55 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.message.MessageView;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.aws.Digests;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.queue.Queue;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the messages of one export into its lines. */
+final class ExportConverter {
+
+    private final Queue queue;
+    private final QueueAdminAdapter api;
+
+    /** Hashes, because there can be millions. */
+    private final Set<Long> usedDeduplicationIds = new HashSet<>();
+
+    ExportConverter(Queue queue, QueueAdminAdapter api) {
+        this.queue = queue;
+        this.api = api;
+    }
+
+    /** @param now the time on the account's clock */
+    ExportedMessage convert(FoundMessage found, long now) {
+        String id = api.messageId(found.message().id());
+        long remainingMillis = found.position().visibleAt() - now;
+        return new ExportedMessage(
+                api.api().name(),
+                MessageView.exported(queue, id, found, now, deduplicationId(found.message(), id)),
+                found.state(now) == MessageState.DELAYED ? (remainingMillis + 999) / 1000 : null);
+    }
+
+    /**
+     * An import sends all messages within one deduplication window, so each needs an ID of its own. The message ID
+     * replaces one that is repeated, derived from the body or, as in OCI Queue, not kept.
+     */
+    private @Nullable String deduplicationId(Message message, String messageId) {
+        String original = MessageView.deduplicationId(message);
+        if (original == null) {
+            return queue.hasFifoChannels() ? messageId : null;
+        }
+        long hash = UUID.nameUUIDFromBytes(original.getBytes(StandardCharsets.UTF_8))
+                .getMostSignificantBits();
+        return !original.equals(Digests.sha256(message.body())) && usedDeduplicationIds.add(hash)
+                ? original
+                : messageId;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.polyqueue.admin.console;
+
+import static dev.polyqueue.api.oci.conformance.FifoQueue.contents;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.oci.conformance.FifoQueue;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+
+/** An action touches only what the user saw and meant. */
+@Slow
+class ActionScopeBrowserIT {
+
+    @AutoClose
+    private final ConsolePages pages = new ConsolePages(TestServer.shared());
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @Test
+    void allMatchesLeaveOutWhatWasReceivedSentOrUntickedSinceTheyWereSelected() {
+        String queue = client.createQueue("orders");
+        client.sendMany("orders", 60);
+        pages.open(client.pathOf("orders") + "?value=order");
+        pages.seeRows(50);
+        pages.see(By.cssSelector("thead .choice input")).click();
+        pages.press("Select all matches");
+        List<String> received =
+                client.receive(queue, 5).stream().map(Message::body).toList();
+        pages.see(By.xpath("//tbody/tr[not(%s)]//input"
+                        .formatted(String.join(
+                                " or ",
+                                received.stream().map("td='%s'"::formatted).toList()))))
+                .click();
+        pages.seeText("All messages that contain “order”, except the 1 that you unticked");
+        pages.picture("all-but-one");
+        String unticked = pages.texts("tbody tr:not(.chosen) a.row").get(0);
+        client.send(queue, "late order");
+
+        pages.press("Delete");
+        pages.press("Delete");
+
+        pages.seeText("Deleted 54 messages. Skipped 5");
+        assertThat(client.bodies("orders"))
+                .hasSize(7)
+                .contains(unticked, "late order")
+                .containsAll(received);
+    }
+
+    @Test
+    void aCauseWithAnEmptyValueStandsOnlyForItsOwnMessages() {
+        client.declare("oci: {queues: [{displayName: failed, compartmentId: shop}]}");
+        for (String error : List.of("", " ", "timeout")) {
+            client.post("/failed/messages", """
+                    {"body": "[%1$s]", "attributes": [{"name": "error", "value": "%1$s"}]}""".formatted(error));
+        }
+        client.post("/failed/messages", "{\"body\": \"none\"}");
+        pages.open(client.pathOf("failed") + "?view=causes&name=error");
+
+        pages.see(By.xpath("//tr[td='empty']//button[.='Delete']")).click();
+        pages.seeText("Delete 1 message?");
+        pages.press("Delete");
+        pages.seeText("Deleted 1 message.");
+        pages.seeTexts("dialog");
+        pages.seeNoText("empty");
+        pages.see(By.xpath("//tr[td='blank']//button[.='Delete']")).click();
+        pages.seeText("Delete 1 message?");
+
+        assertThat(client.bodies("failed")).containsExactlyInAnyOrder("[ ]", "[timeout]", "none");
+    }
+
+    @Test
+    void skipNamesTheBatchThatBlocksAGroupAndFreesIt() {
+        String queue = client.createFifoQueue("orders.fifo", "a1", "a2", "a3", "a4");
+        client.receive(queue, 3);
+        pages.open(client.pathOf("orders.fifo") + "?view=message-groups");
+
+        pages.press("Skip");
+        pages.seeText("Skip a batch of 3 messages in Ada?");
+        pages.seeTexts("dialog li", "a1", "a2", "a3");
+        pages.picture("skip-batch");
+        pages.press("Skip");
+
+        pages.seeText("Deleted 3 messages.");
+        assertThat(client.receive(queue, 10)).extracting(Message::body).containsExactly("a4");
+    }
+
+    @Test
+    void aReleasedMessageIsNeitherShownAsTheBlockerNorSkipped() {
+        FifoQueue queue = FifoQueue.create("'visibilityInSeconds':600");
+        queue.put("Ada", "a1", "a2", "a3");
+        queue.hide(queue.get(2).get(0), 0).ok();
+        pages.open("?account=" + queue.account());
+        pages.see(By.linkText("1 busy channel")).click();
+        pages.seeTexts(".message-groups td.body", "a2");
+
+        pages.press("Skip");
+        pages.seeTexts("dialog li", "a2");
+        pages.press("Skip");
+
+        pages.seeText("Deleted 1 message.");
+        assertThat(contents(queue.get("Ada"))).containsExactly("a1", "a3");
+    }
+
+    @Test
+    void releasingAGroupLeavesItsDelayedMessagesAlone() {
+        String queue = client.createFifoQueue("orders.fifo", "a1");
+        client.receive(queue, 1);
+        client.sqs.setQueueAttributes(
+                request -> request.queueUrl(queue).attributes(Map.of(QueueAttributeName.DELAY_SECONDS, "600")));
+        client.sqs.sendMessage(
+                request -> request.queueUrl(queue).messageBody("a2").messageGroupId("Ada"));
+        pages.open(client.pathOf("orders.fifo") + "?view=message-groups");
+
+        pages.press("Release");
+        pages.press("Release");
+
+        pages.seeText("Released 1 message.");
+        assertThat(client.receive(queue, 10)).extracting(Message::body).containsExactly("a1");
+    }
+
+    @Test
+    void savingSettingsWritesOnlyWhatTheUserChanged() {
+        client.createQueue("failed");
+        client.createQueue("parked");
+        String queue = client.createQueueWithDeadLetters("orders", "failed");
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("team", "shop", "zone", "old")));
+        pages.open(client.pathOf("orders") + "?view=settings");
+        pages.press("Edit");
+        pages.see(By.cssSelector("[aria-label='Remove tag zone']")).click();
+        pages.fill("Value", "billing");
+        pages.fill("Maximum receives", "9");
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("owner", "Ada")));
+        String path = "/_polyqueue/queues/orders?account=" + client.account;
+        client.sendJson("PATCH", path, "{\"deadLetterQueue\": {\"name\": \"parked\", \"maxReceiveCount\": 1}}");
+
+        pages.press("Save");
+
+        pages.seeText("parked after 9 receives");
+        assertThat(client.sqs.listQueueTags(request -> request.queueUrl(queue)).tags())
+                .isEqualTo(Map.of("team", "billing", "owner", "Ada"));
+    }
+
+    @Test
+    void twoTagsWithOneNameAreRefused() {
+        String queue = client.createQueue("orders");
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("team", "shop")));
+        pages.open(client.pathOf("orders") + "?view=settings");
+        pages.press("Edit");
+        pages.see(By.cssSelector(".tags li:last-child input")).sendKeys("team", Keys.TAB, "billing");
+
+        pages.press("Save");
+
+        pages.seeText("Two tags are named “team”");
+        assertThat(client.sqs.listQueueTags(request -> request.queueUrl(queue)).tags())
+                .isEqualTo(Map.of("team", "shop"));
+    }
+}

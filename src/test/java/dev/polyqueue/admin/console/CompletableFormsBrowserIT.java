@@ -1,0 +1,173 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.api.oci.conformance.FifoQueue;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+
+/** Forms accept what people enter, and keep it. */
+@Slow
+class CompletableFormsBrowserIT {
+
+    @AutoClose
+    private final ConsolePages pages = new ConsolePages(TestServer.shared());
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @Test
+    void aClearedNumberIsUnset() {
+        String queue = client.createQueue(
+                "orders",
+                Map.of(
+                        QueueAttributeName.KMS_MASTER_KEY_ID,
+                        "key",
+                        QueueAttributeName.KMS_DATA_KEY_REUSE_PERIOD_SECONDS,
+                        "600"));
+        pages.open(client.pathOf("orders") + "?view=settings");
+        pages.press("Edit");
+
+        pages.fill("KMS data key reuse period", "");
+        pages.press("Save");
+
+        pages.seeText("Last modified");
+        assertThat(client.sqs
+                        .getQueueAttributes(request -> request.queueUrl(queue).attributeNames(QueueAttributeName.ALL))
+                        .attributesAsStrings())
+                .doesNotContainEntry("KmsDataKeyReusePeriodSeconds", "600");
+    }
+
+    @Test
+    void aSubscriptionTakesAQueuesUrlAndExplainsAWrongEndpoint() {
+        Sns sns = Sns.on(TestServer.shared(), client.account);
+        String topic = sns.topic("news", Map.of());
+        String queue = sns.queue();
+        pages.open("topics/SNS/%s/%s/news".formatted(client.account, Sns.REGION));
+        pages.press("New subscription");
+
+        pages.fill("Endpoint", "orders");
+        pages.press("Create");
+        pages.seeText("“Endpoint” must be a queue’s URL or ARN");
+        pages.fill("Endpoint", sns.url(queue));
+        pages.press("Create");
+
+        pages.see(By.linkText(Sns.nameOf(queue)));
+        sns.publish(topic, "Hello");
+        assertThat(sns.receive(queue)).hasSize(1);
+    }
+
+    @Test
+    void errorsUseTheFormsLabels() {
+        client.declare("""
+                sqs: {queues: [{name: orders}]}
+                oci:
+                  compartmentId: shop
+                  queues: [{displayName: billing, capabilities: [{type: CONSUMER_GROUPS}]}]""");
+        pages.open(client.pathOf("orders") + "/new");
+        pages.press("Send");
+        assertThat(refusal()).contains("“Body”").doesNotContain("MessageBody");
+
+        pages.open(client.pathOf("billing") + "?view=groups");
+        pages.press("New consumer group");
+        pages.press("Create");
+        assertThat(refusal()).contains("“Name”").doesNotContain("displayName");
+
+        pages.open("?account=" + FifoQueue.create().account());
+        pages.see(By.linkText("orders")).click();
+        pages.see(By.linkText("Send message")).click();
+        pages.fill("Body", "without a channel");
+        pages.press("Send");
+        assertThat(refusal()).contains("“Channel”").doesNotContain("channelId");
+        pages.picture("send-refusal");
+    }
+
+    private String refusal() {
+        return pages.see(By.cssSelector("form [role=alert]")).getText();
+    }
+
+    @Test
+    void aJsonSearchTakesPathsAsTheColumnChooserDoes() {
+        client.send(client.createQueue("orders"), "{\"items\":[{\"id\":7}]}", "{\"items\":[{\"id\":8}]}");
+
+        for (String screen : List.of(client.pathOf("orders"), "search")) {
+            pages.open(screen + "?by=body&value=7&name=%24.items[0].id+&account=" + client.account);
+            pages.seeTexts("td.body", "{\"items\":[{\"id\":7}]}");
+        }
+    }
+
+    @Test
+    void aRefreshKeepsAHalfTypedFieldName() {
+        String queue = client.createQueue("orders");
+        client.send(queue, "first");
+        pages.open(client.pathOf("orders") + "?by=body");
+        pages.field("Name").sendKeys("customer.");
+
+        client.send(queue, "second");
+        pages.seeTexts(".tabs a:first-child .count", "2");
+
+        assertThat(pages.field("Name").getDomProperty("value")).isEqualTo("customer.");
+    }
+
+    @Test
+    void aDraftIsDiscardedOnlyAfterAQuestion() {
+        client.createQueue("orders");
+        pages.open(client.pathOf("orders") + "/new");
+        pages.field("Body").sendKeys("draft");
+
+        pressEscapeTwice();
+        pages.seeText("Discard your draft?");
+        pages.press("Cancel");
+        assertThat(pages.field("Body").getDomProperty("value")).isEqualTo("draft");
+        pages.see(By.linkText("Topics")).click();
+        pages.seeText("Discard your draft?");
+        pages.press("Discard");
+        pages.seeTexts("nav [aria-current]", "Topics");
+
+        pages.open(client.pathOf("orders") + "/new");
+        pages.field("Body").sendKeys("sent", Keys.chord(Keys.CONTROL, Keys.ENTER));
+        pages.seeText("Sent.");
+        pressEscapeTwice();
+        pages.seeTexts("article, dialog");
+    }
+
+    private void pressEscapeTwice() {
+        new Actions(pages.browser.driver()).sendKeys(Keys.ESCAPE, Keys.ESCAPE).perform();
+    }
+
+    @Test
+    void deadLettersHaveCausesAndARedriveAfterThePolicyIsRemoved() {
+        String queue = client.createDeadLetters("orders", "failed", "poison");
+        client.sqs.setQueueAttributes(
+                request -> request.queueUrl(queue).attributes(Map.of(QueueAttributeName.REDRIVE_POLICY, "")));
+        pages.open(client.pathOf("failed"));
+        pages.see(By.linkText("poison")).click();
+        pages.see(By.xpath("//article//button[.='Redrive']"));
+
+        pages.see(By.linkText("Causes")).click();
+        pages.see(By.xpath("//tr//button[.='Redrive']")).click();
+        pages.press("Redrive");
+
+        pages.seeText("Returned 1 message.");
+        assertThat(client.bodies("orders")).containsExactly("poison");
+    }
+
+    @Test
+    void aLinkOpensAnOlderEntryOfTheTail() {
+        client.send(client.createQueue("orders"), "the oldest");
+        String number = client.read("/tail?show=events").at("/entries/0/number").asString();
+        client.sendMany("orders", 300);
+
+        pages.open("tail?account=%s&event=%s".formatted(client.account, number));
+
+        pages.see(By.xpath("//article//pre[.='the oldest']"));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeNameForSends;
+import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeValue;
+
+/** One press sends one message, and a copy is faithful or says what differs. */
+@Slow
+class ResendBrowserIT {
+
+    @AutoClose
+    private final ConsolePages pages = new ConsolePages(TestServer.shared());
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    private void openMessage(String queue) {
+        pages.open(client.pathOf(queue));
+        pages.see(By.cssSelector(".list a.row")).click();
+        pages.see(By.linkText("Edit and resend"));
+    }
+
+    private void edit() {
+        pages.see(By.linkText("Edit and resend")).click();
+    }
+
+    @Test
+    void aMessageThatHasLeftTheQueueKeepsItsAttributesAndTheFormSaysWhereItIs() {
+        client.createQueue("failed");
+        String queue = client.createQueueWithDeadLetters("orders", "failed");
+        client.sendWithAttribute(queue, "poison", "source", "shop");
+        openMessage("orders");
+        client.deadLetterAll(queue, "failed", 1);
+        pages.seeText("No longer in this queue");
+
+        edit();
+        pages.seeText("The original is now a dead letter in failed.");
+        pages.picture("resend-gone");
+        pages.press("Send");
+
+        pages.seeText("Sent.");
+        assertThat(client.receive(queue, 1)
+                        .get(0)
+                        .messageAttributes()
+                        .get("source")
+                        .stringValue())
+                .isEqualTo("shop");
+    }
+
+    @Test
+    void onlyTheEditDiffers() {
+        String queue = client.createQueue("orders");
+        String trace = "Root=1-5759e988-bd862e3fe1be46a994272793";
+        client.sqs.sendMessage(request -> request.queueUrl(queue)
+                .messageBody("one\r\ntwo\nthree\rfour")
+                .messageAttributes(Map.of(
+                        "stack",
+                        MessageAttributeValue.builder()
+                                .dataType("String")
+                                .stringValue("at a\r\nat b")
+                                .build()))
+                .messageSystemAttributes(Map.of(
+                        MessageSystemAttributeNameForSends.AWS_TRACE_HEADER,
+                        MessageSystemAttributeValue.builder()
+                                .dataType("String")
+                                .stringValue(trace)
+                                .build())));
+        openMessage("orders");
+        edit();
+        client.sqs.purgeQueue(request -> request.queueUrl(queue));
+
+        pages.field("Body").sendKeys(Keys.chord(Keys.CONTROL, Keys.HOME), "zero\n", Keys.DOWN, "2 ");
+        pages.field("Attribute 1 value").sendKeys("!");
+        pages.press("Send");
+
+        pages.seeText("Sent.");
+        Message copy = client.receive(queue, 1).get(0);
+        assertThat(copy.body()).isEqualTo("zero\r\none\r\n2 two\nthree\rfour");
+        assertThat(copy.messageAttributes().get("stack").stringValue()).isEqualTo("at a\r\nat b!");
+        assertThat(copy.attributesAsStrings()).containsEntry("AWSTraceHeader", trace);
+    }
+
+    @Test
+    void aFifoMessageIsSaidToLoseItsPlace() {
+        client.createFifoQueue("orders.fifo", "a1", "a2");
+        openMessage("orders.fifo");
+
+        edit();
+
+        pages.seeText("The copy goes to the end of its message group");
+    }
+
+    @Test
+    void theKeyboardResendsOnlyOnce() {
+        client.send(client.createQueue("orders"), "original");
+        openMessage("orders");
+        edit();
+        pages.seeText("Delete the original");
+        PageRequests requests = new PageRequests(pages);
+
+        pages.field("Body").sendKeys(Keys.chord(Keys.CONTROL, Keys.ENTER));
+        pages.seeText("Sent.");
+        pages.field("Body").sendKeys(Keys.chord(Keys.CONTROL, Keys.ENTER));
+
+        assertThat(requests.writes()).hasSize(1);
+    }
+
+    @Test
+    void aSecondMessageCanBeSentOnPurpose() {
+        client.createQueue("orders");
+        pages.open(client.pathOf("orders") + "/new");
+        pages.fill("Body", "again");
+
+        pages.press("Send");
+        pages.seeText("Sent.");
+        pages.press("Send");
+
+        pages.seeTexts(".tabs a:first-child .count", "2");
+    }
+
+    @Test
+    void anExportSaysHowManyOfTheTickedMessagesWereStillThere() {
+        String queue = client.createQueue("orders");
+        client.send(queue, "a", "b", "c", "d");
+        pages.open(client.pathOf("orders"));
+        pages.see(By.cssSelector("thead .choice input")).click();
+        for (Message message : client.receive(queue, 3)) {
+            client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(message.receiptHandle()));
+        }
+
+        String file = pages.download("Export");
+
+        pages.seeText("Exported 1 of 4 messages. The others had left the queue.");
+        assertThat(file.lines()).hasSize(1);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.api.oci.conformance.FifoQueue;
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import tools.jackson.databind.JsonNode;
+
+/** What the console says is true, and leaves out nothing that matters. */
+@Slow
+class TrueStatementsBrowserIT {
+
+    @AutoClose
+    private final ConsolePages pages = new ConsolePages(TestServer.shared());
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @Test
+    void aFaultOnATopicFiresAndTheListShowsAllOfAFault() {
+        Sns sns = Sns.on(TestServer.shared(), client.account);
+        String topic = sns.topic("news", Map.of());
+        client.sendJson("POST", "/_polyqueue/faults?account=" + client.account, """
+                {"queue": "orders", "consumerGroup": "billing", "error": true, "probability": 0.07, "seed": 1}""");
+        pages.open("test?account=" + client.account);
+
+        pages.fill("Action", "Publish");
+        pages.fill("Topic", "news");
+        pages.press("Add");
+
+        pages.seeText("Publish on topic news");
+        pages.seeText("Any on orders for consumer group billing");
+        pages.see(By.xpath("//td[.='7%']"));
+        pages.picture("faults");
+        assertThatThrownBy(() -> sns.publish(topic, "refused")).hasMessageContaining("requested by a test");
+    }
+
+    @Test
+    void theDialogsMentionADisabledGroupAndItsDeadLetters() {
+        client.declare("""
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - displayName: orders
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: billing, deadLetterQueueDeliveryCount: 1}]""");
+        JsonNode queue = client.get("/orders");
+        JsonNode billing = queue.get("groups")
+                .valueStream()
+                .filter(group -> group.get("displayName").asString().equals("billing"))
+                .findFirst()
+                .orElseThrow();
+        client.post("/orders/messages", "{\"body\": \"poison\"}");
+        RawOci oci = FifoQueue.http(TestServer.shared(), client.account);
+        await().until(() -> {
+            oci.get("/queues/%s/messages?visibilityInSeconds=1&timeoutInSeconds=0&consumerGroupId=%s"
+                            .formatted(
+                                    queue.at("/attributes/id").asString(),
+                                    billing.get("id").asString()))
+                    .ok();
+            client.sendJson("POST", "/_polyqueue/clock/advance?account=" + client.account, "{\"by\":\"2s\"}");
+            return client.get("/orders").path("deadLetters").asInt() == 1;
+        });
+        String path = "/_polyqueue/queues/orders/groups/%s?account=%s"
+                .formatted(billing.get("name").asString(), client.account);
+        client.sendJson("PATCH", path, "{\"isEnabled\": false}");
+        pages.open(client.pathOf("orders") + "?view=groups");
+
+        pages.press("Delete");
+        pages.seeText("It also deletes the group’s dead letters: 1 message in billing-dlq.");
+        pages.press("Cancel");
+        pages.see(By.cssSelector(".groups a.alarm")).click();
+        pages.see(By.linkText("poison")).click();
+        pages.press("Redrive");
+        pages.seeText("billing is disabled");
+        pages.press("Cancel");
+        pages.see(By.linkText("Edit and resend")).click();
+        pages.seeText("Only billing (disabled)");
+    }
+
+    @Test
+    void deletingADeadLetterQueueNamesItsSources() {
+        client.createDeadLetters("orders", "failed");
+        pages.open(client.pathOf("failed"));
+
+        pages.press("Delete queue");
+
+        pages.seeText("It is the dead-letter queue of orders.");
+    }
+
+    @Test
+    void aTopicThatDeduplicatesByContentGetsNoRandomId() {
+        Sns sns = Sns.on(TestServer.shared(), client.account);
+        String topic = sns.topic("news.fifo", Map.of("FifoTopic", "true", "ContentBasedDeduplication", "true"));
+        String queue = sns.rawQueue(topic, Map.of("FifoQueue", "true"));
+        pages.open("topics/SNS/%s/%s/news.fifo".formatted(client.account, Sns.REGION));
+        pages.press("Publish message");
+        pages.fill("Body", "same");
+        pages.fill("Message group", "Ada");
+        assertThat(pages.field("Deduplication ID").getDomProperty("value")).isEmpty();
+
+        pages.press("Publish");
+        pages.seeTexts(".publish .happening", "Delivered");
+        pages.press("Publish");
+
+        pages.seeText("Deduplicated");
+        assertThat(sns.bodies(queue)).containsExactly("same");
+    }
+
+    @Test
+    void aCopiedCommandQuotesEveryValue() {
+        pages.open("new");
+
+        Object command = pages.browser.driver().executeScript("""
+                return import('/console/command.js').then(({ sendCommand }) =>
+                  sendCommand({ api: 'SQS', account: '1', key: 'q', region: "$(echo RAN)'s" }, { body: 'a' }));
+                """);
+
+        assertThat(command).asString().contains("--region '$(echo RAN)'\\''s' --endpoint-url");
+    }
+}

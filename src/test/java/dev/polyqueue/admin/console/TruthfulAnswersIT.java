@@ -1,0 +1,166 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The console's API does what its response says, and shows what is so. */
+class TruthfulAnswersIT {
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+    private final Sns sns = Sns.on(TestServer.shared(), client.account);
+
+    @ParameterizedTest
+    @CsvSource({"queues,SQS", "queues,MNS", "topics,SNS", "topics,MNS"})
+    void aNameThatExistsIsRefused(String kind, String api) {
+        String path = "/_polyqueue/" + kind + "?api=" + api + "&account=" + client.account;
+        assertThat(client.sendJson("POST", path, "{\"name\":\"taken\"}").statusCode())
+                .isEqualTo(201);
+
+        assertThat(client.sendJson("POST", path, "{\"name\":\"taken\"}").body()).contains("already exists");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "SQS|'name':'q'|tags",
+                "MNS|'name':'q'|tags",
+                "OCI|'displayName':'q','compartmentId':'shop'|freeformTags"
+            })
+    void tagsCanBeChangedWithoutErasingOthers(String api, String name, String tags) {
+        client.change("POST", "?api=" + api, "{" + name + ",'" + tags + "':{'a':'1','b':'2','c':'3'}}");
+
+        client.change("PATCH", "/q?mergeTags=true", "{'" + tags + "':{'a':'changed','b':null}}");
+        assertThat(client.get("/q").at("/tags"))
+                .isEqualTo(JsonMapper.shared().valueToTree(Map.of("a", "changed", "c", "3")));
+
+        client.change("PATCH", "/q", "{'" + tags + "':{'d':'4'}}");
+        assertThat(client.get("/q").at("/tags").propertyNames()).containsExactly("d");
+    }
+
+    @Test
+    void theKeyReusePeriodCanBeCleared() {
+        client.createQueue("q", Map.of(QueueAttributeName.KMS_DATA_KEY_REUSE_PERIOD_SECONDS, "600"));
+
+        assertThat(client.change("PATCH", "/q", "{'KmsDataKeyReusePeriodSeconds':null}")
+                        .statusCode())
+                .isEqualTo(204);
+
+        assertThat(client.get("/q").at("/attributes").has("KmsDataKeyReusePeriodSeconds"))
+                .isFalse();
+    }
+
+    @Test
+    void aPushThatTheQueueDiscardsIsNotCalledDelivered() {
+        String queue = sns.sqs
+                .getQueueAttributes(request -> request.queueUrl(sns.sqs
+                                .createQueue(create -> create.queueName("q.fifo")
+                                        .attributes(Map.of(QueueAttributeName.FIFO_QUEUE, "true")))
+                                .queueUrl())
+                        .attributeNames(QueueAttributeName.QUEUE_ARN))
+                .attributes()
+                .get(QueueAttributeName.QUEUE_ARN);
+        for (String name : List.of("a.fifo", "b.fifo")) {
+            String topic = sns.topic(name, Map.of("FifoTopic", "true", "ContentBasedDeduplication", "true"));
+            sns.subscribe(topic, "sqs", queue, Map.of());
+            sns.client.publish(request ->
+                    request.topicArn(topic).message(name).messageGroupId("g").messageDeduplicationId("1"));
+        }
+
+        assertThat(client.read("/tail?type=pushed&queue=a.fifo").findValues("reason"))
+                .isEmpty();
+        assertThat(client.read("/tail?type=pushed&queue=b.fifo").toString()).contains("the queue discarded it");
+        JsonNode topic = client.read("/topics/b.fifo?region=" + Sns.REGION);
+        assertThat(topic.at("/subscriptions/0/counts/delivered").intValue()).isZero();
+        assertThat(topic.at("/contentBasedDeduplication").booleanValue()).isTrue();
+    }
+
+    @Test
+    void theDiagramShowsASubscriptionWhoseQueueIsGone() {
+        String queue = sns.queue();
+        sns.subscribe(sns.topic(), "sqs", queue, Map.of());
+        assertThat(client.read("/diagram").findValues("failure")).isEmpty();
+
+        sns.deleteQueue(queue);
+
+        assertThat(client.read("/diagram").at("/edges/0/failure").asString("")).contains("does not exist");
+    }
+
+    @Test
+    void aMessageThatMatchedNoSubscriptionIsAProblem() {
+        String topic = sns.topic();
+        sns.subscribe(topic, "sqs", sns.queue(), Map.of("FilterPolicy", "{\"color\":[\"red\"]}"));
+        sns.publish(topic, "lost");
+        sns.subscribe(topic, "sqs", sns.queue(), Map.of());
+        sns.publish(topic, "delivered");
+
+        assertThat(client.read("/tail?show=problems").findValuesAsString("excerpt"))
+                .containsExactly("lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Publish,queue,400",
+        "PublishMessage,queue,400",
+        "ListQueues,queue,400",
+        "SendMessage,topic,400",
+        "GetMessages,topic,400",
+        "Publish,topic,201",
+        "PublishMessage,topic,201",
+        "Unsubscribe,topic,201",
+        "SendMessage,queue,201",
+        "BatchPeekMessage,queue,201",
+        "CreateEventSourceMapping,queue,201"
+    })
+    void aFaultThatCannotHitIsRefused(String action, String target, int status) {
+        String fault = "{\"action\":\"%s\",\"%s\":\"orders\",\"error\":true}".formatted(action, target);
+
+        assertThat(client.sendJson("POST", "/_polyqueue/faults?account=" + client.account, fault)
+                        .statusCode())
+                .isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "$(echo${IFS}RAN),403",
+        "us east,403",
+        "us_east_1,403",
+        "a.b,403",
+        "local,200",
+        "elasticmq,200",
+        "US-EAST-1,200"
+    })
+    void aRegionMustBeAHostNameLabel(String region, int status) {
+        Map<String, String> paths = Map.of(
+                "sqs",
+                "/?Action=CreateQueue&QueueName=q",
+                "sns",
+                "/?Action=CreateTopic&Name=t",
+                "lambda",
+                "/2015-03-31/event-source-mappings");
+
+        paths.forEach((service, path) -> assertThat(client.request(
+                                "GET",
+                                path,
+                                Map.of(
+                                        "Authorization",
+                                        "AWS4-HMAC-SHA256 Credential=%s/20260101/%s/%s/aws4_request, Signature=x"
+                                                .formatted(client.account, region, service)))
+                        .statusCode())
+                .as(service)
+                .isEqualTo(status));
+
+        assertThat(client.get("").at("/queues")).hasSize(status == 200 ? 1 : 0);
+    }
+}

@@ -1,0 +1,34 @@
+// Runs in a page, for PageRequests. Records its writes, and fails or holds the requests that a test chooses.
+Error.stackTraceLimit = 50;
+const send = window.fetch;
+const requests = (window.requests = { writes: [], pending: 0, failing: null, whileWriting: null });
+
+window.fetch = async (address, options = {}) => {
+  const { method = 'GET' } = options;
+  const line = `${method} ${new URL(address, location.href).pathname}`;
+  const pressAgain = method !== 'GET' && requests.whileWriting;
+  if (method !== 'GET') {
+    requests.writes.push({ line, stack: new Error().stack });
+    requests.whileWriting = null;
+  }
+  if (requests.failing && new RegExp(requests.failing).test(line)) {
+    return Response.json({ status: 503, code: 'Unavailable', detail: 'Failed on purpose' }, { status: 503 });
+  }
+  requests.pending++;
+  try {
+    pressAgain && (await new Promise((resolve) => setTimeout(() => resolve(pressAgain()))));
+    const response = await send(address, options);
+    await response.clone().arrayBuffer();
+    if (pressAgain) {
+      requests.status = response.status;
+      requests.pending++;
+      setTimeout(() => {
+        pressAgain();
+        setTimeout(() => requests.pending--);
+      });
+    }
+    return response;
+  } finally {
+    requests.pending--;
+  }
+};
