@@ -1,6 +1,6 @@
 # Polyqueue with PostgreSQL in a separate container: docker compose up --build
 # To load a queue file: POLYQUEUE_QUEUES=./queues.yaml docker compose up --build
-# Change the password before you expose the port. For a single container, see compose.embedded.yml.
+# Add compose.keys.yml before you expose the port. For a single container, see compose.embedded.yml.
 services:
   postgres:
     image: docker.io/library/postgres:18

@@ -1076,6 +1076,10 @@ paths:
         Succeeds even if the subscription no longer exists. A message's `UnsubscribeURL` calls this action without a
         signature, which is rejected if the subscription's owner confirmed it with a signed request.
       parameters:
+        - name: Token
+          in: query
+          description: On a server with keys, the secret in `UnsubscribeURL`, which replaces an owner's signature
+          schema: {type: string}
         - name: Action
           in: query
           required: true

@@ -4,9 +4,9 @@ kind: Secret
 metadata:
   name: polyqueue-caller
 stringData:
-  # Any values work, unless the server requires keys
+  # A key in the server's keys.yaml, with actions: [GetQueueAttributes]
   access-key-id: keda
-  secret-access-key: keda
+  secret-access-key: its secret
 ---
 apiVersion: keda.sh/v1alpha1
 kind: TriggerAuthentication

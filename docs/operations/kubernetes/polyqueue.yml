@@ -1,4 +1,4 @@
-# Runs two servers against an existing PostgreSQL. Replace the image name and the secret's two values.
+# Runs two servers against an existing PostgreSQL. Replace the image name and the secret's values.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -6,6 +6,15 @@ metadata:
 stringData:
   database-url: jdbc:postgresql://postgres.example:5432/polyqueue
   database-password: choose one
+  # Nobody has access until you add keys and users: see docs/operations/access-control.md
+  keys.yaml: |
+    sqs:
+    # - id: AKIDORDERS
+    #   secret: <the output of "openssl rand -hex 20">
+    users:
+    # - name: prometheus
+    #   passwordHash: <the part after the colon in the output of "htpasswd -nBC 10 prometheus">
+    #   role: viewer
 ---
 apiVersion: v1
 kind: Service
@@ -38,7 +47,7 @@ spec:
       labels:
         app: polyqueue
       annotations:
-        # With keys or logins, Prometheus needs a user: see docs/operations/access-control.md
+        # Prometheus must log in as a user in keys.yaml
         prometheus.io/scrape: "true"
         prometheus.io/port: "9324"
         prometheus.io/path: /actuator/prometheus
@@ -62,6 +71,8 @@ spec:
           env:
             - name: POLYQUEUE_ADDITIONAL_PORTS
               value: ""
+            - name: POLYQUEUE_KEYS_FILE
+              value: /etc/polyqueue/keys/keys.yaml
             - name: POLYQUEUE_DATABASE_URL
               valueFrom:
                 secretKeyRef:
@@ -113,9 +124,18 @@ spec:
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: keys # without subPath, so that edits reach running pods
+              mountPath: /etc/polyqueue/keys
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: keys
+          secret:
+            secretName: polyqueue
+            items:
+              - key: keys.yaml
+                path: keys.yaml
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -15,6 +15,7 @@ import dev.polyqueue.platform.LifecycleLog;
 import dev.polyqueue.platform.StartChecks;
 import dev.polyqueue.platform.TemporaryStorage;
 import dev.polyqueue.platform.database.DatabaseInitializer;
+import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.settings.ForeignVariables;
 import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.platform.settings.Settings;
@@ -42,7 +43,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
 
     private static final Settings SETTINGS = new Settings(PolyqueueApplication.class);
 
-    /** Hides other programs' environment variables before Spring Boot reads them. */
+    /** Runs before Spring Boot reads the environment variables and configures the log. */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class FirstStep implements EnvironmentPostProcessor {
 
@@ -50,6 +51,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
             if (isServer(application)) {
                 ForeignVariables.hide(environment);
+                PrintableLog.install();
             }
         }
     }

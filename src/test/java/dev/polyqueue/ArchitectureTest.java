@@ -417,6 +417,7 @@ class ArchitectureTest {
                             "dev.polyqueue.provisioning..",
                             "dev.polyqueue.engine..",
                             "dev.polyqueue.platform.yaml..",
+                            "dev.polyqueue.platform.log",
                             "dev.polyqueue.platform.settings..",
                             "dev.polyqueue.platform.http")));
 

@@ -79,6 +79,7 @@ record RunVariables(Map<String, String> all) {
 
     private static boolean isSetting(String name) {
         return JavaOptions.VARIABLE.matcher(name).matches()
+                || name.equals("SERVER_ADDRESS") // admits the machine's other users. The server stays on loopback
                 || (CHOOSABLE.matcher(name).matches()
                         && !NEVER_CHOSEN.matcher(name).find());
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform;
 
+import dev.polyqueue.platform.log.PrintableLog;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.util.Locale;
@@ -42,6 +43,7 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
     private void log(ApplicationEvent event, ApplicationContext context) {
         if (event instanceof ApplicationReadyEvent && context instanceof WebServerApplicationContext) {
             log.info(
+                    PrintableLog.MULTILINE,
                     "Polyqueue {}. Ready in {} s{}",
                     context.getEnvironment().getProperty("spring.application.version"),
                     secondsSinceStart(),

@@ -2,6 +2,7 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.database.DatabaseSetupException;
+import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.postgres.EmbeddedPostgresException;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
     }
 
     private static boolean report(String message) {
-        LoggerFactory.getLogger("polyqueue").error("Cannot start. {}", message);
+        LoggerFactory.getLogger("polyqueue").error(PrintableLog.MULTILINE, "Cannot start. {}", message);
         return true;
     }
 

@@ -87,7 +87,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
             template.warnings().forEach(warning -> log.warn("{}", warning));
         }
         apis.forEach(api -> api.noteUndeclared(engine, reconciler));
-        reconciler.warnOfUndeclared();
+        reconciler.warnOfUndeclared(log);
         log.info("{}", reconciler.summary(files));
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.util.ArrayList;
@@ -14,7 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Creates or changes objects so that they match their declarations. Logs each change, and counts the outcomes. */
 public final class Reconciler {
@@ -149,12 +152,14 @@ public final class Reconciler {
     }
 
     /** Logs one warning for everything that {@link #noteUndeclared} has noted. */
-    void warnOfUndeclared() {
+    void warnOfUndeclared(Logger log) {
         if (!undeclared.isEmpty()) {
-            warning.accept("Some settings are still in effect although no loaded file declares them. An API call may"
-                    + " have set them, or an earlier version of a file. To keep one without this warning, declare it."
-                    + " Before you remove a dead-letter policy, redrive the dead letters that you need."
-                    + "\n  " + String.join("\n  ", undeclared));
+            log.warn(
+                    PrintableLog.MULTILINE,
+                    "Some settings are still in effect although no loaded file declares them. An API call may"
+                            + " have set them, or an earlier version of a file. To keep one without this warning, declare it."
+                            + " Before you remove a dead-letter policy, redrive the dead letters that you need.\n  {}",
+                    undeclared.stream().map(PrintableLog::escape).collect(Collectors.joining("\n  ")));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
@@ -24,5 +25,18 @@ class ComposeVariablesTest {
                 .filteredOn(variable -> variable.getValue().isNull())
                 .extracting(variable -> variable.getKey())
                 .contains("POLYQUEUE_AWS_REGION", "POLYQUEUE_AWS_ONE_REGION");
+    }
+
+    @Test
+    void withKeysTheDatabaseNeedsAPasswordOfItsOwn() throws IOException {
+        JsonNode services = JsonMapper.shared()
+                .valueToTree(new Yaml().load(Files.readString(Path.of("compose.keys.yml"))))
+                .get("services");
+
+        assertThat(services.at("/polyqueue/environment/POLYQUEUE_DATABASE_PASSWORD")
+                        .stringValue())
+                .startsWith("${POSTGRES_PASSWORD:?")
+                .isEqualTo(
+                        services.at("/postgres/environment/POSTGRES_PASSWORD").stringValue());
     }
 }

@@ -2,6 +2,11 @@ package dev.polyqueue.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.mns.MnsKeys;
+import dev.polyqueue.api.oci.OciKeys;
+import dev.polyqueue.security.keys.KeyRing;
+import dev.polyqueue.security.keys.KeysFile;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -13,6 +18,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
@@ -31,6 +39,37 @@ class KubernetesIT {
                 .isNotEmpty()
                 .allSatisfy(variable ->
                         assertThat(settings).contains("`" + variable.get("name").stringValue() + "`"));
+    }
+
+    /** A mount with {@code subPath} would never see a key's removal. */
+    @Test
+    void theManifestMountsAKeysFileThatAdmitsNobodyUntilItIsEdited(@TempDir Path directory) throws IOException {
+        JsonNode mount = named("keys", deployment().at(CONTAINER + "/volumeMounts"));
+        JsonNode volume = named("keys", deployment().at("/spec/template/spec/volumes"));
+        JsonNode variable = named("POLYQUEUE_KEYS_FILE", deployment().at(CONTAINER + "/env"));
+        assertThat(mount.has("subPath")).isFalse();
+        assertThat(volume.at("/secret/secretName")).isEqualTo(manifest("Secret").at("/metadata/name"));
+        assertThat(variable.get("value").stringValue())
+                .isEqualTo(mount.get("mountPath").stringValue() + "/keys.yaml");
+
+        String keys = manifest("Secret").at("/stringData/keys.yaml").stringValue();
+        try (GenericApplicationContext context = new GenericApplicationContext()) {
+            TestPropertyValues.of("polyqueue.keys-file=" + Files.writeString(directory.resolve("keys.yaml"), keys))
+                    .applyTo(context);
+            new KeysFile(List.of(new AwsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
+            context.refresh();
+
+            assertThat(context.getBeansOfType(KeyRing.class).values())
+                    .hasSize(3)
+                    .allMatch(KeyRing::areRequired);
+        }
+    }
+
+    private static JsonNode named(String name, JsonNode list) {
+        return list.valueStream()
+                .filter(item -> item.get("name").stringValue().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

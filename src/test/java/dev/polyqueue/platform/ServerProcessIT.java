@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import java.io.IOException;
@@ -28,6 +29,7 @@ class ServerProcessIT {
         Map<String, String> watched = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
         try (ServerProcess server = ServerProcess.start(directory, watched)) {
             assertSecondServerIsRefused(server);
+            assertMailAddressIsLoggedPrintably(server);
             long postgres = server.postgresPid();
             assertThat(temporary).isEmptyDirectory(); // files here now would be left behind by a kill
             server.stop();
@@ -65,6 +67,15 @@ class ServerProcessIT {
                 }
             }
         }
+    }
+
+    private static void assertMailAddressIsLoggedPrintably(ServerProcess server) {
+        Http.get(server.url() + "/?Action=CreateTopic&Name=t");
+        Http.get(server.url() + "/?Action=Subscribe&Protocol=email&TopicArn=arn:aws:sns:us-east-1:000000000000:t"
+                + "&Endpoint=a%C2%9B2J%E2%80%A8@example.com");
+
+        await().until(() -> server.output().contains("@example.com"));
+        assertThat(server.output()).contains("a\\u009b2J\\u2028@example.com");
     }
 
     private void assertSecondServerIsRefused(ServerProcess first) {

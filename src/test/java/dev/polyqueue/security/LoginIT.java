@@ -5,16 +5,20 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.security.keys.UserDirectory;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -179,6 +183,53 @@ class LoginIT {
     }
 
     @Test
+    void anEventStreamEndsWithItsUserOrItsSession() throws IOException {
+        writeUsers(TestUsers.entry("watcher", "viewer"));
+        await().until(() -> server.bean(UserDirectory.class).find("watcher").isPresent());
+        String session = logIn(TestUsers.VIEWER);
+        try (Socket removed = streamEvents("Authorization: " + TestUsers.basic("watcher"));
+                Socket removedInSession = streamEvents("Cookie: " + logIn("watcher"));
+                Socket loggedOut = streamEvents("Cookie: " + session);
+                Socket remaining = streamEvents("Authorization: " + TestUsers.basic(TestUsers.VIEWER));
+                Socket remainingInSession = streamEvents("Cookie: " + logIn(TestUsers.VIEWER))) {
+            writeUsers("");
+            await().until(() -> server.bean(UserDirectory.class).find("watcher").isEmpty());
+            send(withToken(RawRequest.of("POST", "/console/logout"), session));
+
+            send(TestUsers.OPERATOR, createQueue("watched"));
+            RawRequest message = RawRequest.of("POST", QUEUES + "/watched/messages?api=SQS&account=000000000000")
+                    .withBody("application/json", "{\"body\":\"confidential\"}");
+            Response sent = send(TestUsers.OPERATOR, message);
+            assertThat(sent.status()).as(sent.text()).isBetween(200, 204);
+
+            assertThat(List.of(removed, removedInSession, loggedOut, remaining, remainingInSession))
+                    .map(stream -> delivers(stream, "confidential"))
+                    .containsExactly(false, false, false, true, true);
+        }
+    }
+
+    private static Socket streamEvents(String credentials) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
+        socket.setSoTimeout(Patience.SOCKET_MILLIS);
+        String request = "GET /_polyqueue/events HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n"
+                + credentials + "\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        return socket;
+    }
+
+    /** Reads until the text arrives or the stream ends. */
+    private static boolean delivers(Socket stream, String text) throws IOException {
+        Scanner lines = new Scanner(stream.getInputStream(), StandardCharsets.UTF_8);
+        while (lines.hasNextLine()) {
+            if (lines.nextLine().contains(text)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Test
     void theTwentyFirstSessionOfAUserEndsTheFirst() {
         List<String> sessions = Stream.generate(() -> logIn("busy")).limit(21).toList();
 
@@ -292,6 +343,15 @@ class LoginIT {
             pages.browser.driver().manage().deleteCookieNamed(SESSION);
             pages.see(By.name("password")); // as soon as the console asks for news
             assertThat(pages.browser.complaints()).allMatch(complaint -> complaint.contains("status of 401"));
+        }
+    }
+
+    @Test
+    void inABrowserAnIdTokenMayBeSignedWithEs256() {
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/");
+            pages.logInAtProvider(OpenIdProvider.WITH_ES256);
+            assertThat(pages.user()).containsExactly(OpenIdProvider.WITH_ES256, "viewer");
         }
     }
 

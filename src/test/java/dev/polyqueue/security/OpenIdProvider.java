@@ -1,7 +1,9 @@
 package dev.polyqueue.security;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.nimbusds.jose.jwk.source.JWKSource;
@@ -20,6 +22,7 @@ import org.springframework.security.config.annotation.web.configuration.OAuth2Au
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.oauth2.core.AuthorizationGrantType;
+import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.server.authorization.OAuth2TokenType;
 import org.springframework.security.oauth2.server.authorization.client.InMemoryRegisteredClientRepository;
@@ -41,6 +44,9 @@ final class OpenIdProvider implements AutoCloseable {
 
     /** An admin whose roles are only in the access token, which is where Keycloak puts them by default. */
     static final String ACCESS_TOKEN_ONLY = "kim";
+
+    /** A viewer whose tokens are signed with ES256. */
+    static final String WITH_ES256 = "ellie";
 
     private static final String CLIENT = "polyqueue";
 
@@ -99,7 +105,9 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         SecurityFilterChain chain(HttpSecurity http) {
-            return http.oauth2AuthorizationServer(server -> server.oidc(Customizer.withDefaults()))
+            return http.oauth2AuthorizationServer(server -> server.oidc(oidc ->
+                            oidc.providerConfigurationEndpoint(endpoint -> endpoint.providerConfigurationCustomizer(
+                                    announced -> announced.idTokenSigningAlgorithm("ES256")))))
                     .authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
                     .formLogin(Customizer.withDefaults())
                     .build();
@@ -120,8 +128,9 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         JWKSource<SecurityContext> keys() throws JOSEException {
-            return new ImmutableJWKSet<>(
-                    new JWKSet(new RSAKeyGenerator(2048).keyID("test").generate()));
+            return new ImmutableJWKSet<>(new JWKSet(List.of(
+                    new RSAKeyGenerator(2048).keyID("test").generate(),
+                    new ECKeyGenerator(Curve.P_256).keyID("elliptic").generate())));
         }
 
         @Bean
@@ -139,7 +148,11 @@ final class OpenIdProvider implements AutoCloseable {
             return token -> {
                 String name = token.getPrincipal().getName();
                 token.getClaims().claim("preferred_username", name);
-                if (!name.equals(ACCESS_TOKEN_ONLY) || OAuth2TokenType.ACCESS_TOKEN.equals(token.getTokenType())) {
+                if (name.equals(WITH_ES256)) {
+                    token.getJwsHeader().algorithm(SignatureAlgorithm.ES256);
+                    token.getClaims().claim("realm_access", Map.of("roles", List.of("viewer")));
+                } else if (!name.equals(ACCESS_TOKEN_ONLY)
+                        || OAuth2TokenType.ACCESS_TOKEN.equals(token.getTokenType())) {
                     token.getClaims()
                             .claim(
                                     "realm_access",

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.platform.dispatch.MessageRelease;
 import dev.polyqueue.security.keys.Rights;
+import java.util.function.Supplier;
 
 /** The caller of an OCI Queue request. Controller methods take it as an argument. */
 public interface OciCaller extends Caller {
@@ -33,10 +34,19 @@ public interface OciCaller extends Caller {
     /** Records the consumer group that the request addresses, which saves the test tools a second lookup. */
     void recordConsumerGroup(String displayName, boolean isOneOfSeveral);
 
-    /** @throws OciException if the caller may not use queues with this display name */
+    /**
+     * Checks a display name that the caller has chosen.
+     *
+     * @throws OciException if the caller may not use queues with this display name
+     */
     default void checkMayUseQueue(String displayName) {
+        checkMayUseQueue(displayName, () -> OciErrors.notAllowed("use the queue " + displayName));
+    }
+
+    /** @param missing the error for a missing resource, so that the caller learns nothing about the queue */
+    default void checkMayUseQueue(String displayName, Supplier<OciException> missing) {
         if (!rights().allowsQueue(displayName)) {
-            throw OciErrors.notAllowed("use the queue " + displayName);
+            throw missing.get();
         }
     }
 }

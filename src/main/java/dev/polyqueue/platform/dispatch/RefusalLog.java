@@ -28,7 +28,7 @@ final class RefusalLog {
     synchronized void refused(String action, String client, String reason) {
         number++;
         if (logLimiter.tryAcquire()) {
-            String line = reason.lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", "?");
+            String line = reason.lines().findFirst().orElse("");
             log.warn(
                     "Rejected a request from {} to {} (action {}): {}{}",
                     client,

@@ -95,13 +95,22 @@ final class AllowedHosts {
 
     /** @param authority the header {@code Host}, with or without a port; null if there is none */
     boolean allow(@Nullable String authority) {
+        return allow(authority, false);
+    }
+
+    /** Also allows queue URLs under a base host without a dot, which may be a top-level domain such as {@code app}. */
+    boolean allowForProgram(@Nullable String authority) {
+        return allow(authority, true);
+    }
+
+    private boolean allow(@Nullable String authority, boolean program) {
         if (authority == null) {
             return true;
         }
         int port = authority.lastIndexOf(':');
         String host = lower(port > authority.lastIndexOf(']') ? authority.substring(0, port) : authority);
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-        return name.length() <= MAX_LENGTH && isAllowed(name);
+        return name.length() <= MAX_LENGTH && (isAllowed(name) || isInSqsDomain(name, program));
     }
 
     private boolean isAllowed(String name) {
@@ -110,13 +119,14 @@ final class AllowedHosts {
                 || CONTAINER.matcher(name).matches()
                 || SERVICES.matcher(name).matches()
                 || names.stream().anyMatch(allowed -> matches(allowed, name))
-                || isInSqsDomain(name)
                 || ownNames.getNow(Set.of()).contains(name);
     }
 
-    private boolean isInSqsDomain(String name) {
+    private boolean isInSqsDomain(String name, boolean program) {
         Matcher subdomain = SQS_SUBDOMAIN.matcher(name);
-        return subdomain.matches() && subdomain.group("domain").equalsIgnoreCase(sqsDomain);
+        return subdomain.matches()
+                && subdomain.group("domain").equalsIgnoreCase(sqsDomain)
+                && (program || subdomain.group("domain").contains("."));
     }
 
     private static boolean matches(String allowed, String name) {

@@ -42,7 +42,8 @@ final class CrossSiteGuard {
      * check applies to all callers.
      */
     boolean hasForeignHost(ApiRequest request) {
-        return (!secured || mayBeFromBrowser(request)) && !hosts.allow(request.header("Host"));
+        String host = request.header("Host");
+        return mayBeFromBrowser(request) ? !hosts.allow(host) : !secured && !hosts.allowForProgram(host);
     }
 
     /** Whether the user has opened the URL, or one that redirects to it. */
@@ -82,11 +83,21 @@ final class CrossSiteGuard {
 
     /**
      * Programs such as Celery and Playwright have a browser's user agent, but send no {@code Accept-Language}. A page
-     * can make that header empty, but cannot remove it.
+     * can make that header empty, but cannot remove it. A browser that has no languages is recognized by its encodings
+     * over plain HTTP, which change only in a request for a range. Its other methods carry {@code Origin}.
      */
     private static boolean hasHeadersOfBrowser(ApiRequest request) {
         String agent = request.header("User-Agent");
-        return agent != null && agent.startsWith("Mozilla/") && request.header("Accept-Language") != null;
+        if (agent == null || !agent.startsWith("Mozilla/")) {
+            return false;
+        }
+        boolean hasEncodingsOfBrowser =
+                "gzip, deflate".equals(request.header("Accept-Encoding")) || request.header("Range") != null;
+        return request.header("Accept-Language") != null || isRead(request) && hasEncodingsOfBrowser;
+    }
+
+    private static boolean isRead(ApiRequest request) {
+        return request.method().equals("GET") || request.method().equals("HEAD");
     }
 
     /**
@@ -94,10 +105,11 @@ final class CrossSiteGuard {
      * Accept-Language}. Node's {@code fetch} sends that too, but with {@code Sec-Fetch-Mode}, which pages cannot set.
      */
     private static boolean mayBeFromBrowser(ApiRequest request) {
-        boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         return request.header("Origin") != null
                 || request.header(FETCH_SITE) != null
                 || hasHeadersOfBrowser(request)
-                || isRead && request.header("Accept-Language") != null && request.header("Sec-Fetch-Mode") == null;
+                || isRead(request)
+                        && request.header("Accept-Language") != null
+                        && request.header("Sec-Fetch-Mode") == null;
     }
 }

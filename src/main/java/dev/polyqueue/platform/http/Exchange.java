@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,7 @@ public final class Exchange implements AsyncListener {
     private volatile @Nullable AsyncContext async;
     private volatile @Nullable SlowClients waitingIn;
     private volatile @Nullable Consumer<AsyncContext> resumption;
+    private volatile BooleanSupplier revoked = () -> false;
     private volatile boolean cut;
     private volatile boolean delivered;
     private long reservedForResponse;
@@ -307,6 +309,25 @@ public final class Exchange implements AsyncListener {
             }
         } catch (IllegalStateException over) {
             log.debug("A request ended before its connection was cut", over);
+        }
+    }
+
+    /**
+     * Closes a request's connection if its caller loses access while the response is pending or streamed.
+     *
+     * @param revoked asked before each further part of the response
+     */
+    public static void cutWhen(ServletRequest request, BooleanSupplier revoked) {
+        Exchange exchange = find(request);
+        if (exchange != null) {
+            exchange.revoked = revoked;
+        }
+    }
+
+    /** Called at the start of each later dispatch, after which {@link ConnectionValve} closes a cut connection. */
+    void cutIfRevoked() {
+        if (revoked.getAsBoolean()) {
+            cut = true;
         }
     }
 

@@ -39,8 +39,11 @@ final class NonBlockingIoFilter extends HttpFilter {
             if (!exchange.readBody()) {
                 return;
             }
-        } else if (exchange.isCut() || exchange.runResumed()) {
-            return;
+        } else {
+            exchange.cutIfRevoked();
+            if (exchange.isCut() || exchange.runResumed()) {
+                return;
+            }
         }
         try {
             if (exchange.hasBegun()) {

@@ -15,25 +15,34 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import org.apache.coyote.Processor;
+import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
+import org.apache.tomcat.util.net.SocketEvent;
+import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tomcat's endpoint, with two additions.
+ * Tomcat's endpoint, with three additions.
  *
  * <p>It listens on several ports, and on ::1 beside 127.0.0.1. A connector for each would have threads and a limit of
  * connections of its own, which together exceed what {@link ConnectionLimits} has room for.
  *
  * <p>At that limit, it closes idle connections to make room. Tomcat would accept no client until a connection times
  * out.
+ *
+ * <p>It counts the connection timeout from a request's first byte until its headers are complete. Tomcat starts over
+ * with each byte, including those of a TLS handshake and of blank lines between requests.
  */
 final class ServerEndpoint extends NioEndpoint {
 
@@ -43,6 +52,7 @@ final class ServerEndpoint extends NioEndpoint {
     private static final long MIN_IDLE = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long RETRY_MILLIS = 20;
+    private static final long SWEEP_MILLIS = 500;
     private static final int BIND_ATTEMPTS = 5;
 
     private final List<ServerSocketChannel> additionalSockets = new CopyOnWriteArrayList<>();
@@ -50,6 +60,11 @@ final class ServerEndpoint extends NioEndpoint {
     private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
     private List<Integer> additionalPorts = List.of();
     private volatile @Nullable Selector selector;
+
+    /** When the first byte of each incomplete request head arrived, in terms of {@link System#nanoTime}. */
+    private final Map<NioSocketWrapper, Long> firstBytes = new ConcurrentHashMap<>();
+
+    private @Nullable Future<?> sweep;
 
     // Only the acceptor uses these
     private final Queue<Candidate> candidates = new ArrayDeque<>();
@@ -182,8 +197,11 @@ final class ServerEndpoint extends NioEndpoint {
      * and one that waits for a thread has no interest in reading.
      */
     private static boolean awaitsRequest(NioSocketWrapper connection) {
-        boolean inProgress = connection.getCurrentProcessor() instanceof Processor processor && processor.isAsync();
-        return !inProgress && !connection.isClosed() && connection.interestOpsHas(SelectionKey.OP_READ);
+        return !inProgress(connection) && !connection.isClosed() && connection.interestOpsHas(SelectionKey.OP_READ);
+    }
+
+    private static boolean inProgress(NioSocketWrapper connection) {
+        return connection.getCurrentProcessor() instanceof Processor processor && processor.isAsync();
     }
 
     private static long lastActivity(NioSocketWrapper connection) {
@@ -208,6 +226,49 @@ final class ServerEndpoint extends NioEndpoint {
                 lock.unlock();
             }
         }
+    }
+
+    @Override
+    public void startInternal() throws Exception {
+        super.startInternal();
+        sweep = getUtilityExecutor()
+                .scheduleWithFixedDelay(this::closeOverdue, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void stopInternal() {
+        if (sweep != null) {
+            sweep.cancel(false);
+        }
+        super.stopInternal();
+    }
+
+    @Override
+    public boolean processSocket(SocketWrapperBase<NioChannel> socket, SocketEvent event, boolean dispatch) {
+        if (event == SocketEvent.OPEN_READ
+                && socket instanceof NioSocketWrapper connection
+                && !inProgress(connection)) {
+            firstBytes.putIfAbsent(connection, System.nanoTime());
+        }
+        return super.processSocket(socket, event, dispatch);
+    }
+
+    void headersReceived(SocketWrapperBase<?> connection) {
+        firstBytes.remove(connection);
+    }
+
+    private void closeOverdue() {
+        long timeout = TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout());
+        firstBytes.forEach((connection, firstByte) -> {
+            // Read first, so that the candidate is spared if its headers are completed meanwhile
+            Candidate candidate = new Candidate(connection, lastActivity(connection));
+            boolean overdue = timeout > 0
+                    && System.nanoTime() - firstByte > timeout
+                    && firstByte.equals(firstBytes.get(connection));
+            if (connection.isClosed() || overdue && candidate.closeIfStillIdle()) {
+                firstBytes.remove(connection);
+            }
+        });
     }
 
     int openConnections() {

@@ -28,6 +28,7 @@ public final class ServerProtocol extends Http11NioProtocol {
             /** Container names often have underscores, and Tomcat has no setting for them. It checks the rest. */
             @Override
             protected void parseHost(@Nullable MessageBytes header) {
+                endpoint().headersReceived(socketWrapper); // Tomcat calls this once for every complete request head
                 if (header == null || header.isNull() || header.getByteChunk().indexOf('_', 0) < 0) {
                     super.parseHost(header);
                     return;

@@ -9,13 +9,18 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.Certificate;
+import java.security.interfaces.RSAPrivateKey;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Date;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -27,16 +32,20 @@ public final class SigningKey {
 
     private static final String SECRET = "push-key-2048";
     private static final String ALIAS = "push";
+    private static final String MAC = "HmacSHA256";
     private static final char[] NO_PASSWORD = {};
     private static final int SERIAL_BITS = 120;
     private static final Duration VALIDITY = Duration.ofDays(36_500);
     private static final Base64.Encoder PEM_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private final PrivateKey key;
+    private final SecretKeySpec macKey;
     private final SigningCertificate certificate;
 
     private SigningKey(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
         this.key = Rsa.translate(key);
+        byte[] exponent = ((RSAPrivateKey) key).getPrivateExponent().toByteArray();
+        this.macKey = new SecretKeySpec(MessageDigest.getInstance("SHA-256").digest(exponent), MAC);
         this.certificate = new SigningCertificate("-----BEGIN CERTIFICATE-----\n"
                 + PEM_ENCODER.encodeToString(certificate.getEncoded()) + "\n-----END CERTIFICATE-----\n");
     }
@@ -68,6 +77,17 @@ public final class SigningKey {
             signature.initSign(key);
             signature.update(text.getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder().encodeToString(signature.sign());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** A text's authentication code, in hexadecimal. Only the servers can compute it, and it is quick. */
+    public String mac(String text) {
+        try {
+            Mac mac = Mac.getInstance(MAC);
+            mac.init(macKey);
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -23,6 +23,7 @@ public final class Section {
 
     private final String what;
     private final Value section;
+    private final List<String> keys;
     private final Problems problems;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
@@ -36,15 +37,16 @@ public final class Section {
     public Section(Value section, String what, List<String> keys, Problems problems) {
         this.what = what;
         this.section = section;
+        this.keys = keys;
         this.problems = problems;
         if (section instanceof Entries mapping) {
-            mapping.entries().forEach(entry -> add(entry, keys));
+            mapping.entries().forEach(this::add);
         } else if (!Value.isNothing(section)) {
             problems.add(section.location(), what + " must be a mapping, not " + section.kind());
         }
     }
 
-    private void add(Entry entry, List<String> keys) {
+    private void add(Entry entry) {
         if (keys.contains(entry.key())) {
             entries.put(entry.key(), entry);
         } else {
@@ -59,14 +61,20 @@ public final class Section {
      * @param keys the valid keys, at least one
      */
     public static String unknownKey(String key, String what, List<String> keys) {
+        String meant = meantBy(key, keys);
+        String unknown = "unknown key \"" + Problems.excerpt(key) + "\"; ";
+        return meant != null
+                ? unknown + "did you mean \"" + meant + "\"?"
+                : unknown + "valid keys for " + what + " are " + String.join(", ", keys);
+    }
+
+    /** The valid key that an unknown one is probably a misspelling of, or null. */
+    private static @Nullable String meantBy(String key, List<String> keys) {
         String shown = Problems.excerpt(key); // comparing takes time in its length
         String nearest = keys.stream()
                 .min(Comparator.comparingInt(known -> distance(known, shown)))
                 .orElseThrow();
-        String unknown = "unknown key \"" + shown + "\"; ";
-        return distance(nearest, shown) <= Math.max(2, nearest.length() / 3)
-                ? unknown + "did you mean \"" + nearest + "\"?"
-                : unknown + "valid keys for " + what + " are " + String.join(", ", keys);
+        return distance(nearest, shown) <= Math.max(2, nearest.length() / 3) ? nearest : null;
     }
 
     /** The edit distance; 0 if the known key contains the unknown one, as {@code FifoQueue} contains {@code fifo}. */
@@ -95,6 +103,17 @@ public final class Section {
     public @Nullable Value value(String key) {
         Entry entry = entries.get(key);
         return entry == null ? null : entry.value();
+    }
+
+    /** Like {@link #value}, but if the key is absent, takes the unknown key that was reported as its misspelling. */
+    public @Nullable Value valueOrMisspelled(String key) {
+        return entries.containsKey(key)
+                ? value(key)
+                : Value.members(section).entrySet().stream()
+                        .filter(other -> key.equals(meantBy(other.getKey(), keys)))
+                        .map(Map.Entry::getValue)
+                        .findFirst()
+                        .orElse(null);
     }
 
     /** The text of a key's scalar value; null if absent. */

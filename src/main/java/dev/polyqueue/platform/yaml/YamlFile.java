@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -192,6 +195,17 @@ public final class YamlFile {
                     Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
         }
         return null;
+    }
+
+    /** The texts that a key has anywhere in the file that was read, even if a duplicate key has replaced them. */
+    public Set<String> textsOf(String key) {
+        return converted.keySet().stream()
+                .flatMap(node -> node instanceof MappingNode mapping ? mapping.getValue().stream() : Stream.empty())
+                .filter(tuple -> tuple.getKeyNode() instanceof ScalarNode scalar
+                        && scalar.getValue().equals(key))
+                .flatMap(tuple ->
+                        tuple.getValueNode() instanceof ScalarNode text ? Stream.of(text.getValue()) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     private boolean refusesDirective(String text) {

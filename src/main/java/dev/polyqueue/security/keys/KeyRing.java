@@ -1,14 +1,15 @@
 package dev.polyqueue.security.keys;
 
 import dev.polyqueue.platform.settings.InvalidSettingException;
-import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -95,13 +96,12 @@ public final class KeyRing<S> {
     }
 
     /**
-     * Reads this API's section of the keys file. An entry replaces a key with the same ID from the settings, so that it
-     * can restrict that key.
+     * Activates this API's section of the keys file. An entry replaces a key with the same ID from the settings, so
+     * that it can restrict that key.
      *
      * @param secrets reads a secret from the named file
-     * @return an action that activates the keys
      */
-    Runnable read(Section file, UnaryOperator<String> secrets, Problems problems) {
+    void read(Section file, UnaryOperator<String> secrets, Problems problems) {
         if (file.value(format.section()) instanceof Value.Scalar scalar
                 && scalar.text().equals(OPEN)) {
             if (!settings.isEmpty()) {
@@ -109,36 +109,35 @@ public final class KeyRing<S> {
                         scalar.location(),
                         format.section() + " cannot be open because keys for it are configured in the settings");
             }
-            return () -> {
-                required = false;
-                current = Map.of();
-            };
+            required = !settings.isEmpty();
+            current = settings;
+            return;
         }
+        Map<String, Key<S>> inFile = KeyEntry.listOf(format)
+                .read(file, current, entry -> new KeyEntry<>(format, entry, secrets, problems).read(), problems);
         Map<String, Key<S>> keys = new HashMap<>(settings);
-        Map<String, Location> locations = new HashMap<>();
-        for (Value item : file.items(format.section())) {
-            Key<S> key = new KeyEntry<>(format, item, secrets, problems).read();
-            if (key != null) {
-                Location first = locations.putIfAbsent(key.id(), item.location());
-                if (first != null) {
-                    problems.add(
-                            item.location(), "the key " + key.id() + " is already declared on line " + first.line());
-                }
-                keys.put(key.id(), defaultAccount.apply(key));
-            }
-        }
-        return () -> {
-            current = Map.copyOf(keys);
+        inFile.forEach((id, key) -> keys.put(id, defaultAccount.apply(key)));
+        current = Map.copyOf(keys);
+        required = true;
+        // Forget the replaced keys. Otherwise, removing such an entry would bring the unrestricted key back
+        Map<String, Key<S>> notReplaced = new HashMap<>(settings);
+        notReplaced.keySet().removeAll(inFile.keySet());
+        settings = Map.copyOf(notReplaced);
+    }
+
+    /** Removes the file's keys that it no longer names, and closes the API unless the file still opens it. */
+    void applyRemovals(YamlFile file) {
+        Set<String> named = file.textsOf(KeyEntry.ID);
+        Map<String, Key<S>> remaining = new HashMap<>(current);
+        remaining.keySet().removeIf(id -> !named.contains(id) && !settings.containsKey(id));
+        current = Map.copyOf(remaining);
+        if (!file.textsOf(format.section()).contains(OPEN)) {
             required = true;
-            // Forget the replaced keys. Otherwise, removing such an entry would bring the unrestricted key back
-            Map<String, Key<S>> notReplaced = new HashMap<>(settings);
-            notReplaced.keySet().removeAll(locations.keySet());
-            settings = Map.copyOf(notReplaced);
-        };
+        }
     }
 
     /** An entry of the keys file. */
-    private record KeyEntry<S>(KeyFormat<S> format, Value value, UnaryOperator<String> secrets, Problems problems) {
+    private record KeyEntry<S>(KeyFormat<S> format, Section entry, UnaryOperator<String> secrets, Problems problems) {
 
         private static final String ID = "id";
         private static final String NAME = "name";
@@ -148,27 +147,33 @@ public final class KeyRing<S> {
         private static final String REQUESTS = "requestsPerSecond";
         private static final String MESSAGES = "maxMessages";
 
-        @Nullable
-        Key<S> read() {
-            String secretFile = format.secretName() + "File";
+        static EntryList listOf(KeyFormat<?> format) {
             List<String> names = new ArrayList<>(
-                    List.of(ID, format.secretName(), secretFile, NAME, ACTIONS, QUEUES, REQUESTS, MESSAGES));
+                    List.of(ID, format.secretName(), secretFile(format), NAME, ACTIONS, QUEUES, REQUESTS, MESSAGES));
             if (format.accountRule() != null) {
                 names.add(ACCOUNT);
             }
-            Section entry = new Section(value, "a key", names, problems);
+            return new EntryList(format.section(), "key", ID, names);
+        }
+
+        private static String secretFile(KeyFormat<?> format) {
+            return format.secretName() + "File";
+        }
+
+        @Nullable
+        Key<S> read() {
             String id = entry.requiredText(ID);
-            S secret = secret(entry, secretFile);
+            S secret = secret(secretFile(format));
             String name = entry.text(NAME);
-            String account = account(entry);
-            Rights rights = new Rights(actions(entry), patterns(entry, QUEUES));
-            Quota quota = new Quota(number(entry, REQUESTS), number(entry, MESSAGES));
+            String account = account();
+            Rights rights = new Rights(actions(), patterns(QUEUES));
+            Quota quota = new Quota(number(REQUESTS), number(MESSAGES));
             return id == null || secret == null
                     ? null
                     : new Key<>(id, secret, name == null ? id : name, account, rights, quota);
         }
 
-        private @Nullable S secret(Section entry, String secretFile) {
+        private @Nullable S secret(String secretFile) {
             boolean isFile = entry.value(secretFile) != null;
             if (isFile == (entry.value(format.secretName()) != null)) {
                 problems.add(entry.location(), "a key requires either " + format.secretName() + " or " + secretFile);
@@ -186,7 +191,7 @@ public final class KeyRing<S> {
                                     : format.secret(name, text));
         }
 
-        private @Nullable String account(Section entry) {
+        private @Nullable String account() {
             String account = entry.text(ACCOUNT);
             if (account != null && !format.isAccount(account)) {
                 problems.add(
@@ -198,8 +203,8 @@ public final class KeyRing<S> {
             return account;
         }
 
-        private List<String> actions(Section entry) {
-            List<String> patterns = patterns(entry, ACTIONS);
+        private List<String> actions() {
+            List<String> patterns = patterns(ACTIONS);
             for (String pattern : patterns) {
                 if (format.actions().stream()
                         .noneMatch(name -> PatternMatchUtils.simpleMatchIgnoreCase(pattern, name))) {
@@ -212,7 +217,7 @@ public final class KeyRing<S> {
             return patterns;
         }
 
-        private @Nullable Integer number(Section entry, String name) {
+        private @Nullable Integer number(String name) {
             String text = entry.text(name);
             if (text == null) {
                 return null;
@@ -230,7 +235,7 @@ public final class KeyRing<S> {
         }
 
         /** Reads a list of patterns. An absent list matches everything. */
-        private List<String> patterns(Section entry, String name) {
+        private List<String> patterns(String name) {
             if (entry.value(name) == null) {
                 return Rights.ALL.actions();
             }

@@ -1,5 +1,6 @@
 package dev.polyqueue.security.keys;
 
+import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.settings.FileVersions;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Location;
@@ -14,7 +15,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +26,8 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /**
  * Loads the keys file, which lists API keys and users. It is read before anything starts, so that mistakes are reported
- * at once, and reloaded when it or a secret file changes. If the new version has mistakes, the old one stays in effect.
+ * at once, and reloaded when it or a secret file changes. A mistake in a new version must not delay a revocation,
+ * so removals apply whenever the YAML can be parsed.
  */
 public final class KeysFile implements ApplicationContextInitializer<GenericApplicationContext> {
 
@@ -70,7 +71,11 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
             try {
                 read(name);
             } catch (InvalidSettingException mistakes) {
-                log.error("Keeping the previous keys. {}", mistakes.sentence());
+                log.error(
+                        PrintableLog.MULTILINE,
+                        "Keeping the previous version of the entries that cannot be read. {}. {}",
+                        summary(),
+                        mistakes.sentence());
             }
         }
     }
@@ -80,26 +85,30 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         files = new FileVersions();
         files.add(path);
         Problems problems = new Problems();
-        Value content = new YamlFile(file, problems, true).read(text(path, file));
+        YamlFile yaml = new YamlFile(file, problems, true);
+        Value content = yaml.read(text(path, file));
+        if (problems.count() == 0) {
+            apply(content != null ? content : new Value.Entries(Location.of(file), List.of()), path, problems);
+        } else if (content != null) { // duplicate keys leave it open which entry a field belongs to
+            apis.forEach(keys -> keys.applyRemovals(yaml));
+            users.applyRemovals(yaml);
+        }
+        problems.throwIfAny("polyqueue.keys-file", file);
+        log.info("Read {}. {}", file, summary());
+        logClosedApis(file);
+    }
+
+    private void apply(Value content, Path path, Problems problems) {
         List<String> sections = Stream.concat(
                         apis.stream().map(keys -> keys.format().section()), Stream.of(UserDirectory.SECTION))
                 .toList();
-        Section all = new Section(
-                content != null ? content : new Value.Entries(Location.of(file), List.of()),
-                "the file",
-                sections,
-                problems);
-        List<Runnable> changes = new ArrayList<>();
-        apis.forEach(keys -> changes.add(keys.read(all, name -> secret(path, name), problems)));
-        changes.add(users.read(all, problems));
-        problems.throwIfAny("polyqueue.keys-file", file);
-        changes.forEach(Runnable::run);
-        log.info(
-                "Read {}. {}. Users: {}",
-                file,
-                apis.stream().map(KeyRing::summary).collect(Collectors.joining(", ")),
-                users.count());
-        logClosedApis(file);
+        Section all = new Section(content, "the file", sections, problems);
+        apis.forEach(keys -> keys.read(all, name -> secret(path, name), problems));
+        users.read(all, problems);
+    }
+
+    private String summary() {
+        return apis.stream().map(KeyRing::summary).collect(Collectors.joining(", ")) + ". Users: " + users.count();
     }
 
     private void logClosedApis(String file) {

@@ -1,9 +1,8 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
-import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ public final class UserDirectory {
     private static final String NAME = "name";
     private static final String PASSWORD_HASH = "passwordHash";
     private static final String ROLE = "role";
+    private static final EntryList LIST = new EntryList(SECTION, "user", NAME, List.of(NAME, PASSWORD_HASH, ROLE));
 
     /** Excludes colons and spaces, which end the name in HTTP Basic and in the audit log. */
     private static final Pattern VALID_NAME = Pattern.compile("[\\p{L}\\p{N}._@+-]{1,128}");
@@ -37,23 +37,16 @@ public final class UserDirectory {
         return current.size();
     }
 
-    /** Reads the users from the keys file, and returns an action that activates them. */
-    Runnable read(Section file, Problems problems) {
-        Map<String, UserEntry> users = new HashMap<>();
-        Map<String, Location> locations = new HashMap<>();
-        for (Value item : file.items(SECTION)) {
-            UserEntry user = user(new Section(item, "a user", List.of(NAME, PASSWORD_HASH, ROLE), problems), problems);
-            if (user != null) {
-                Location first = locations.putIfAbsent(user.name(), item.location());
-                if (first != null) {
-                    problems.add(
-                            item.location(),
-                            "the user " + user.name() + " is already declared on line " + first.line());
-                }
-                users.put(user.name(), user);
-            }
-        }
-        return () -> current = Map.copyOf(users);
+    /** Reads the users from the keys file, and activates them. */
+    void read(Section file, Problems problems) {
+        current = Map.copyOf(LIST.read(file, current, entry -> user(entry, problems), problems));
+    }
+
+    /** Removes the users that the file no longer names. */
+    void applyRemovals(YamlFile file) {
+        Map<String, UserEntry> remaining = new HashMap<>(current);
+        remaining.keySet().retainAll(file.textsOf(NAME));
+        current = Map.copyOf(remaining);
     }
 
     private static @Nullable UserEntry user(Section entry, Problems problems) {

@@ -14,6 +14,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
+import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.logout.HttpStatusReturningLogoutSuccessHandler;
 import org.springframework.security.web.context.SecurityContextHolderFilter;
 import org.springframework.security.web.csrf.CsrfFilter;
@@ -65,11 +66,14 @@ public class LoginConfigurer {
         LoginEntryPoint entryPoint = new LoginEntryPoint(hasConsole);
         Bulkhead hashing =
                 new Bulkhead(threads, Math.max(1, Runtime.getRuntime().availableProcessors() / 4));
-        http.authenticationProvider(new PasswordAuthenticationProvider(
+        StaleSessionFilter staleLogins = new StaleSessionFilter(users, wallClock);
+        http.addFilterAfter(staleLogins::watch, AuthorizationFilter.class)
+                .authenticationProvider(new PasswordAuthenticationProvider(
                         users, new BCryptPasswordEncoder(), hashing, TimeMeter.SYSTEM_NANOTIME))
                 .httpBasic(basic -> basic.authenticationEntryPoint(entryPoint))
                 .exceptionHandling(failures -> failures.authenticationEntryPoint(entryPoint));
         if (hasConsole) {
+            http.addFilterAfter(staleLogins, SecurityContextHolderFilter.class);
             configureSessions(http, entryPoint);
         }
     }
@@ -88,8 +92,7 @@ public class LoginConfigurer {
                         .failureHandler(entryPoint::commence))
                 .logout(logout -> logout.logoutUrl(LoginPaths.LOGOUT)
                         .logoutSuccessHandler(new HttpStatusReturningLogoutSuccessHandler(HttpStatus.NO_CONTENT)))
-                .csrf(csrf -> csrf.spa().requireCsrfProtectionMatcher(LoginConfigurer::needsCsrfToken))
-                .addFilterAfter(new StaleSessionFilter(users, wallClock), SecurityContextHolderFilter.class);
+                .csrf(csrf -> csrf.spa().requireCsrfProtectionMatcher(LoginConfigurer::needsCsrfToken));
         registrations.ifAvailable(providers -> http.oauth2Login(login ->
                 new OidcLogin(providers, oidc, new Bulkhead(threads, threads), events).configure(login, sessions)));
     }

@@ -1,14 +1,18 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.platform.http.Exchange;
 import dev.polyqueue.security.keys.UserDirectory;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -34,20 +38,28 @@ final class StaleSessionFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         HttpSession session = request.getSession(false);
-        if (session != null && isStale(session)) {
+        if (session != null && isStale(SecurityContextHolder.getContext().getAuthentication(), session)) {
             SessionLimit.end(session);
             SecurityContextHolder.clearContext();
         }
         chain.doFilter(request, response);
     }
 
-    private boolean isStale(HttpSession session) {
+    /** A filter for authenticated requests, with or without a session, that ends them when their login ends. */
+    void watch(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
         Authentication caller = SecurityContextHolder.getContext().getAuthentication();
+        HttpSession session = ((HttpServletRequest) request).getSession(false);
+        Exchange.cutWhen(request, () -> isStale(caller, session));
+        chain.doFilter(request, response);
+    }
+
+    private boolean isStale(@Nullable Authentication caller, @Nullable HttpSession session) {
         if (caller != null && caller.getPrincipal() instanceof FileUser user && !user.isStillIn(users)) {
             return true;
         }
         try {
-            return wallClock.millis() - session.getCreationTime() > MAX_AGE.toMillis();
+            return session != null && wallClock.millis() - session.getCreationTime() > MAX_AGE.toMillis();
         } catch (IllegalStateException endedMeanwhile) {
             return true;
         }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
@@ -252,6 +253,47 @@ class AbandonedConnectionsIT {
             assertThat(clients)
                     .allSatisfy((name, client) ->
                             assertThat(isClosedByServer(client)).as(name).isTrue());
+        }
+    }
+
+    /** The plain server allows ten seconds for headers, and more than that between requests and for a body. */
+    @Test
+    void headersThatTrickleAreCutOffButBodiesAndIdleConnectionsAreNot() throws Exception {
+        int port = URI.create(plain.url()).getPort();
+        int tlsPort = URI.create(encrypted.url()).getPort();
+        try (Socket idle = connect(port, Transport.PLAIN, Beginning.A_REQUEST);
+                Socket body = connect(port, Transport.PLAIN, Beginning.NOTHING);
+                Socket headers = connect(port, Transport.PLAIN, Beginning.PART_OF_THE_HEADERS);
+                Socket blankLines = connect(port, Transport.PLAIN, Beginning.A_REQUEST);
+                Socket handshake = connect(tlsPort, Transport.BEFORE_TLS, Beginning.PART_OF_A_TLS_HELLO)) {
+            String form = "Action=ListQueues&Padding=" + "x".repeat(500);
+            write(
+                    body,
+                    "POST / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: " + form.length()
+                            + "\r\nContent-Type: application/x-www-form-urlencoded\r\n\r\n");
+            Map<Socket, String> trickles = new HashMap<>(Map.of(headers, "x", blankLines, "\r\n", handshake, "x"));
+            AtomicInteger sent = new AtomicInteger();
+
+            await().pollInterval(Duration.ofMillis(500)).atMost(MAX_WAIT).until(() -> {
+                write(body, form.substring(sent.get(), sent.incrementAndGet()));
+                trickles.entrySet().removeIf(trickle -> !write(trickle.getKey(), trickle.getValue()));
+                return trickles.isEmpty();
+            });
+
+            write(body, form.substring(sent.get()));
+            assertThat(body.getInputStream().readAllBytes()).asString().contains("ListQueuesResponse");
+            write(idle, "GET /?Action=GetCallerIdentity HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+            assertThat(idle.getInputStream().readAllBytes()).asString().contains("GetCallerIdentityResponse");
+        }
+    }
+
+    /** Returns false if the server has closed the connection. */
+    private static boolean write(Socket client, String text) {
+        try {
+            client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+            return true;
+        } catch (IOException closed) {
+            return false;
         }
     }
 

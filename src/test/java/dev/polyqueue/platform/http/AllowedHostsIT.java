@@ -10,6 +10,7 @@ import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,24 @@ class AllowedHostsIT {
                             .body())
                     .contains("<MessageId>");
 
+            for (String[] browser : new String[][] {{"Accept-Language", "en"}, {"Accept-Encoding", "gzip, deflate"}}) {
+                String host = "sqs.made-up-1.localstack";
+                assertThat(get(
+                                        server,
+                                        send,
+                                        "Host",
+                                        host,
+                                        "Referer",
+                                        "http://" + host + "/",
+                                        "User-Agent",
+                                        CHROME,
+                                        browser[0],
+                                        browser[1])
+                                .body())
+                        .as("anybody could register this name if the base host were a top-level domain")
+                        .contains("POLYQUEUE_ALLOWED_HOSTS");
+            }
+
             assertThat(List.of("sqs.us-gov-west-1.localstack", "SQS.eu-west-1.LocalStack.:4566"))
                     .allMatch(host -> status(server, host) == 200);
             assertThat(List.of(
@@ -248,6 +267,35 @@ class AllowedHostsIT {
                                 "other.example")
                         .body())
                 .contains("POLYQUEUE_ALLOWED_HOSTS");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Accept-Encoding | gzip, deflate   | 403
+            Range           | bytes=0-        | 403
+            Accept-Encoding | gzip,deflate,br | 200
+            Accept-Encoding | deflate, gzip   | 200
+            """)
+    void aBrowserWithoutLanguagesIsToldFromPlaywrightAndCelery(String header, String value, int status) {
+        assertThat(ROUTES)
+                .allSatisfy(path -> assertThat(
+                                get(path, "User-Agent", CHROME, header, value).statusCode())
+                        .as(path)
+                        .isEqualTo(status));
+    }
+
+    @Test
+    void aBrowsersEncodingsAloneRefuseNobody() {
+        String list = "/?Action=ListQueues";
+        String url = TestServer.shared().url();
+        String[] browser = {"User-Agent", CHROME, "Accept-Encoding", "gzip, deflate"};
+
+        assertThat(List.of(
+                        get(list, "User-Agent", "python-requests/2.32", "Accept-Encoding", "gzip, deflate"),
+                        Http.send(Http.request(url + list).headers(browser).POST(BodyPublishers.noBody())),
+                        Http.send(Http.request(url + list).headers(browser).header("Referer", url + "/console/"))))
+                .map(HttpResponse::statusCode)
+                .containsOnly(200);
     }
 
     @Test

@@ -18,7 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +108,7 @@ class KeysFileIT {
                 "sqs: [{id: A, secret: hush, queues: x}]|:1:37: queues must be a list, not a single value",
                 "sqs: [{id: A, secret: hush}, {id: A, secret: hush}]|:1:30: the key A is already declared on line 1",
                 "sqs: [{id: A, secret: *hush}]|:1:23: not valid YAML: put values with special characters in quotation marks",
+                "sqs: [&a {<<: *a, secret: hush}]|:1:7: this alias refers to itself",
                 "sqs: [hush]|:1:7: a key must be a mapping, not a single value",
                 "sqs: {A: hush}|:1:6: sqs must be a list, not a mapping",
                 "sqs: [{id: A, secretFile: none}]|:1:27: there is no readable file none",
@@ -137,7 +141,7 @@ class KeysFileIT {
     }
 
     @Test
-    void changesApplyWithoutARestartAndMistakesChangeNothing() throws IOException {
+    void changesApplyWithoutARestartAndAFaultyKeyIsNotAdded() throws IOException {
         start("sqs: [{id: A, secret: one}]");
 
         write("sqs: [{id: A, secret: one}, {id: B, secretFile: b}]");
@@ -152,6 +156,86 @@ class KeysFileIT {
         write("sqs: [{id: B, secretFile: b}]");
         refresh();
         assertThat(keys("sqs").find("A")).as("a revoked key").isNull();
+    }
+
+    /** Each edit removes the key GONE and the user gone, and makes a mistake that concerns the key A. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sqs: [{id: A, secert: new, queues: [a]}]",
+                "sqs: [{id: A, secret: new, queus: [a]}]",
+                "sqs: [{id: A, secret: new, actions: [Sned]}]",
+                "sqs: [{id: A, secretFile: missing}]",
+                "sqs: [{idd: A, secret: new, name: GONE}]",
+                "sqs: [{id: A, secret: new}, {id: A, secret: newer}]",
+                "sqs: [{id: A, secret: new, secret: newer}]",
+                "sqs: [{id: A, secret: new, id: B}]",
+                "sqs: {id: A, secret: new}",
+                "sqss: [{id: A, secret: new}]",
+                "sqs: [{id: A, secret: new}]\nsqs: []",
+                "sqs: [{id: A}]\nrevoked: [{id: GONE, secret: old}]",
+                "sqs: [{id: A}, {secret: old}, GONE]"
+            })
+    void removalsApplyDespiteAMistakeAndTheFaultyEntryKeepsItsPreviousVersion(String keys) throws IOException {
+        start("sqs: [{id: A, secret: old, queues: [a]}, {id: GONE, secret: old}]\n" + TestUsers.YAML
+                + TestUsers.entry("gone", "viewer"));
+
+        Key<?> previous = keys("sqs").find("A");
+
+        write(keys + "\n" + TestUsers.YAML);
+        refresh();
+
+        assertThat(keys("sqs").find("GONE")).isNull();
+        assertThat(users().find("gone")).isEmpty();
+        assertThat(keys("sqs").find("A")).isEqualTo(previous);
+        assertThat(keys("sqs").find("B")).isNull();
+        assertThat(users().find(TestUsers.VIEWER)).isPresent();
+    }
+
+    @Test
+    void correctEntriesApplyBesideAFaultyUser() throws IOException {
+        start("mns: open\nsqs: [{id: A, secret: old}]\n" + TestUsers.YAML);
+
+        write("sqs: [{id: A, secret: new, name: new}]\nusers:\n" + TestUsers.entry(TestUsers.OPERATOR, "viewer")
+                + TestUsers.entry(TestUsers.VIEWER, "operater") + TestUsers.entry("new", "operater"));
+        refresh();
+
+        assertThat(keys("sqs").find("A").name()).isEqualTo("new");
+        assertThat(keys("mns").areRequired()).isTrue();
+        assertThat(users().find(TestUsers.OPERATOR)).map(UserEntry::role).contains(Role.VIEWER);
+        assertThat(users().find(TestUsers.VIEWER)).map(UserEntry::role).contains(Role.VIEWER);
+        assertThat(users().find("new")).isEmpty();
+    }
+
+    @Test
+    void aFileWithADuplicateKeyClosesAnApiButOpensNone() throws IOException {
+        start("mns: open\noci: open", "polyqueue.aws.keys[0].id=A", "polyqueue.aws.keys[0].secret=one");
+
+        write("oci: open\nsqs: open\nusers: []\nusers: []");
+        refresh();
+
+        assertThat(keysFile.apis()).map(KeyRing::areRequired).containsExactly(true, false, true);
+        assertThat(keys("sqs").find("A")).as("a key in the settings").isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sqs: [", "sqs: [&base {<<: *base}]"})
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
+    void aFileThatCannotBeParsedKeepsEverythingUntilTheNextEdit(String broken) throws IOException {
+        start("sqs: [{id: A, secret: one}]\n" + TestUsers.YAML);
+
+        write(broken);
+        refresh();
+        assertThat(keys("sqs").find("A")).isNotNull();
+        assertThat(users().count()).isEqualTo(2);
+
+        write("");
+        refresh();
+        assertThat(keys("sqs").find("A")).isNull();
+    }
+
+    private UserDirectory users() {
+        return context.getBean(UserDirectory.class);
     }
 
     @ParameterizedTest

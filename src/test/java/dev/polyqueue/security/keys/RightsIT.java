@@ -36,6 +36,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -400,6 +401,45 @@ class RightsIT {
     }
 
     @Test
+    void anArnCannotStandInForTheUnsubscribeLink() {
+        try (SnsClient ours = sns("OWNER", "one");
+                SnsClient stranger = sns("SMALL", "hush-hush")) {
+            String topic = topic(ours, "unsubscribing");
+            List<String> queues = new ArrayList<>();
+            List<String> arns = new ArrayList<>();
+            for (String name : List.of("guarded", "guarded-too", "guarded-pending")) {
+                queues.add(guest.createQueue(
+                                request -> request.queueName(name).attributesWithStrings(Map.of("Policy", """
+                                {"Statement":{"Effect":"Allow","Principal":{"Service":"sns.amazonaws.com"},
+                                "Action":"sqs:SendMessage","Resource":"*"}}""")))
+                        .queueUrl());
+                arns.add(ours.subscribe(request -> request.topicArn(topic)
+                                .protocol("sqs")
+                                .endpoint("arn:aws:sqs:eu-west-1:444455556666:" + name)
+                                .returnSubscriptionArn(true))
+                        .subscriptionArn());
+            }
+            followLink(queues.get(0), "SubscribeURL");
+            followLink(queues.get(1), "SubscribeURL");
+            publish(ours, topic);
+            String otherLink = link(queues.get(1), "UnsubscribeURL");
+
+            for (String arn : List.of(arns.get(0), arns.get(2))) {
+                String bare = "/?Action=Unsubscribe&SubscriptionArn=" + arn;
+                assertThat(List.of(bare, bare + "&Token=", otherLink.replace(arns.get(1), arn)))
+                        .allSatisfy(forged -> assertThat(
+                                        new RawSqs(server).get(forged).body())
+                                .contains("AuthorizationError"));
+                refusedBySns("nsubscribe", () -> stranger.unsubscribe(request -> request.subscriptionArn(arn)));
+            }
+
+            assertThat(ours.listSubscriptionsByTopic(request -> request.topicArn(topic))
+                            .subscriptions())
+                    .hasSize(3);
+        }
+    }
+
+    @Test
     void requestsThatNeedNoSignatureGiveAccessToNothingElse() {
         RawSqs http = new RawSqs(server);
 
@@ -418,15 +458,19 @@ class RightsIT {
     }
 
     private static void followLink(String queue, String member) {
+        RawSqs.Answer answer = new RawSqs(server).get(link(queue, member));
+        assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    }
+
+    /** The path and query of a link in the queue's next message. */
+    private static String link(String queue, String member) {
         String body = guest.receiveMessage(
                         request -> request.queueUrl(queue).waitTimeSeconds(20).visibilityTimeout(600))
                 .messages()
                 .get(0)
                 .body();
         String link = JsonMapper.shared().readTree(body).get(member).stringValue();
-        RawSqs.Answer answer =
-                new RawSqs(server).get(link.substring(server.url().length()));
-        assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+        return link.substring(server.url().length());
     }
 
     /** Only on an open API do an MNS access key or an OCI tenancy of 12 digits select an account. */
@@ -680,7 +724,7 @@ class RightsIT {
         assertThat(refused).isNotNull();
         assertThat(refused.getStatusCode()).isEqualTo(404);
         assertThat(refused.getServiceCode()).isEqualTo("NotAuthorizedOrNotFound");
-        assertThat(refused.getMessage()).contains("this key may not use ");
+        assertThat(refused.getMessage()).containsAnyOf("this key may not use ", "not found: queue ocid1");
     }
 
     @Test

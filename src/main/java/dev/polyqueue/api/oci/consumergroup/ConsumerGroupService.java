@@ -63,7 +63,8 @@ public class ConsumerGroupService {
         // A missing queue is reported later, because the error depends on whether the request is a retry.
         directory
                 .findQueue(caller.account(), details.queueId())
-                .ifPresent(queue -> caller.checkMayUseQueue(queue.displayName()));
+                .ifPresent(
+                        queue -> caller.checkMayUseQueue(queue.displayName(), () -> noRelatedQueue(details.queueId())));
         return create(caller.account(), details, RetryToken.of(retryToken, details, caller));
     }
 
@@ -79,7 +80,8 @@ public class ConsumerGroupService {
                 token,
                 () -> {
                     OciQueue queue = relatedQueue(account, details.queueId());
-                    return new NewResource(Ocid.newConsumerGroup(queue.ocid()), queue.compartment());
+                    return new NewResource(
+                            Ocid.newConsumerGroup(queue.ocid()), queue.compartment(), queue.displayName());
                 },
                 (id, work) ->
                         addUnlessPresent(details, Objects.requireNonNull(Ocid.parse(Ocid.CONSUMER_GROUP, id)), work));

@@ -172,7 +172,7 @@ class OciProvisioner {
         Work work = accept(account, OperationType.CREATE_QUEUE);
         Optional<OciQueue> created =
                 queues.create(declared.details().toDraft(declared.ocid(), work)).map(OciQueue::new);
-        created.ifPresent(queue -> workRequests.record(work, queue.compartment(), queue.id()));
+        created.ifPresent(queue -> workRequests.record(work, queue.compartment(), queue.displayName(), queue.id()));
         return created;
     }
 
@@ -247,7 +247,8 @@ class OciProvisioner {
                     : Optional.of(Revision.of(current)
                             .withNewConsumerGroup(declared.details().toDraft(ocid, work)));
         });
-        revised.ifPresent(after -> workRequests.record(work, queue.compartment(), ocid.toString()));
+        revised.ifPresent(
+                after -> workRequests.record(work, queue.compartment(), queue.displayName(), ocid.toString()));
         return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));
     }
 

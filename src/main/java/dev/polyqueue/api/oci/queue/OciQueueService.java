@@ -81,7 +81,7 @@ public class OciQueueService {
                 account,
                 OperationType.CREATE_QUEUE,
                 token,
-                () -> new NewResource(ocid, details.compartmentId()),
+                () -> new NewResource(ocid, details.compartmentId(), details.displayName()),
                 (queueId, work) -> createUnlessPresent(details, Ocid.queue(queueId), work));
     }
 

@@ -43,7 +43,11 @@ class DeletedResourceFinder implements DeletionRecords {
     /** Records the deletion of a queue or one of its consumer groups, which is already marked as deleting. */
     void record(Work work, OciQueue queue, String resourceId) {
         workRequests.recordDeletion(
-                work, queue.compartment(), resourceId, MAPPER.writeValueAsString(finished(queue.engineQueue())));
+                work,
+                queue.compartment(),
+                queue.displayName(),
+                resourceId,
+                MAPPER.writeValueAsString(finished(queue.engineQueue())));
     }
 
     @Override

@@ -54,7 +54,7 @@ public class OciQueueDirectory {
                 .map(OciQueue::new)
                 .filter(found -> found.lifecycle().acceptsMessages(now(found)))
                 .orElseThrow(() -> OciErrors.notFound("queue " + queueId));
-        caller.checkMayUseQueue(queue.displayName());
+        caller.checkMayUseQueue(queue.displayName(), () -> OciErrors.notFound("queue " + queueId));
         return queue;
     }
 
@@ -108,7 +108,7 @@ public class OciQueueDirectory {
 
     private static OciQueue allowedQueue(Optional<OciQueue> found, String queueId, OciCaller caller) {
         OciQueue queue = found.orElseThrow(() -> OciErrors.notFound("queue " + queueId));
-        caller.checkMayUseQueue(queue.displayName());
+        caller.checkMayUseQueue(queue.displayName(), () -> OciErrors.notFound("queue " + queueId));
         return queue;
     }
 
@@ -127,7 +127,7 @@ public class OciQueueDirectory {
         OciConsumerGroup consumerGroup = found.orElseThrow(() -> OciErrors.notFound("consumer group " + id));
         caller.recordConsumerGroup(
                 consumerGroup.displayName(), consumerGroup.queue().hasSeveralGroups());
-        caller.checkMayUseQueue(consumerGroup.queue().displayName());
+        caller.checkMayUseQueue(consumerGroup.queue().displayName(), () -> OciErrors.notFound("consumer group " + id));
         return consumerGroup;
     }
 

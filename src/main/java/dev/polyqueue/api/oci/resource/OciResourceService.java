@@ -124,7 +124,7 @@ public class OciResourceService {
         if (Lifecycle.during(work).state() == LifecycleState.DELETING) {
             deleted.record(work, after, resourceId);
         } else {
-            workRequests.record(work, after.compartment(), resourceId);
+            workRequests.record(work, after.compartment(), after.displayName(), resourceId);
         }
     }
 

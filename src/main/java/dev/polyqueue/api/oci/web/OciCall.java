@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -208,9 +209,9 @@ final class OciCall extends ApiCall implements OciCaller {
 
     /** Also records the queue's name, since every operation on a queue calls this. */
     @Override
-    public void checkMayUseQueue(String displayName) {
+    public void checkMayUseQueue(String displayName, Supplier<OciException> missing) {
         notes().recordQueue(displayName, null);
-        OciCaller.super.checkMayUseQueue(displayName);
+        OciCaller.super.checkMayUseQueue(displayName, missing);
     }
 
     @Override

@@ -2,5 +2,9 @@ package dev.polyqueue.api.oci.workrequest;
 
 import dev.polyqueue.api.oci.Ocid;
 
-/** The OCID and the compartment of a resource that does not exist yet. */
-public record NewResource(Ocid ocid, String compartment) {}
+/**
+ * A resource that does not exist yet.
+ *
+ * @param queueName the display name of the queue, or of the consumer group's queue
+ */
+public record NewResource(Ocid ocid, String compartment, String queueName) {}

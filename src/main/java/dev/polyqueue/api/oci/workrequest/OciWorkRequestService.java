@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.workrequest;
 
+import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
@@ -15,6 +16,7 @@ import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,10 +35,14 @@ import org.springframework.transaction.annotation.Transactional;
 public class OciWorkRequestService {
 
     private static final String RESOURCE = "resource";
+    private static final String QUEUE_NAME = "queueName";
     private static final String LAST_STATE = "lastState";
     private static final List<String> DELETIONS =
             List.of(OperationType.DELETE_QUEUE.name(), OperationType.DELETE_CONSUMER_GROUP.name());
     private static final String LIST = "work requests";
+
+    /** The fewest work requests to read at a time for a key that may see only some of them. */
+    private static final int MIN_BATCH = 100;
 
     private final WorkRequestService store;
     private final ClockRegistry clocks;
@@ -56,16 +62,20 @@ public class OciWorkRequestService {
                 id, account, operation, now, now + settings.workRequestDelay().toMillis());
     }
 
-    /** Records the work request of a change to a resource. */
+    /**
+     * Records the work request of a change to a resource.
+     *
+     * @param queueName the display name of the resource's queue, which decides which keys see the work request
+     */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void record(Work work, String compartment, String resourceId) {
-        add(work, compartment, Map.of(RESOURCE, resourceId), null);
+    public void record(Work work, String compartment, String queueName, String resourceId) {
+        add(work, compartment, Map.of(RESOURCE, resourceId, QUEUE_NAME, queueName), null);
     }
 
     /** Records the work request of a deletion, with the resource's serialized last state. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void recordDeletion(Work work, String compartment, String resourceId, String lastState) {
-        add(work, compartment, Map.of(RESOURCE, resourceId, LAST_STATE, lastState), null);
+    public void recordDeletion(Work work, String compartment, String queueName, String resourceId, String lastState) {
+        add(work, compartment, Map.of(RESOURCE, resourceId, QUEUE_NAME, queueName, LAST_STATE, lastState), null);
     }
 
     /** Removes the work requests of all deletions in an account. */
@@ -110,7 +120,8 @@ public class OciWorkRequestService {
         }
         Work work = accept(account, operation);
         NewResource planned = resource.get();
-        if (!add(work, planned.compartment(), Map.of(RESOURCE, planned.ocid().toString()), retry)) {
+        Map<String, String> attributes = Map.of(RESOURCE, planned.ocid().toString(), QUEUE_NAME, planned.queueName());
+        if (!add(work, planned.compartment(), attributes, retry)) {
             return createOnce(account, operation, token, resource, create); // another request with the token was faster
         }
         create.accept(planned.ocid().toString(), work);
@@ -137,44 +148,69 @@ public class OciWorkRequestService {
         store.invalidateToken(Provider.OCI, workRequestId);
     }
 
-    WorkRequestProgress get(String account, String workRequestId) {
-        return progress(require(account, workRequestId), clocks.now(account));
+    WorkRequestProgress get(OciCaller caller, String workRequestId) {
+        return progress(require(caller, workRequestId), clocks.now(caller.account()));
     }
 
-    /** Lists work requests, newest first. */
+    /** Lists the work requests that the caller may see, newest first. */
     Page<WorkRequestProgress> list(
-            String account,
+            OciCaller caller,
             @Nullable String compartmentId,
             @Nullable String workRequestId,
             int limit,
             @Nullable String page) {
         Position after = position(PageToken.read(page, LIST));
         List<WorkRequest> found = workRequestId == null
-                ? store.list(new WorkRequestListing(Provider.OCI, account, compartmentId, after, limit + 1))
-                : find(account, workRequestId).stream()
+                ? listVisible(caller, compartmentId, after, limit + 1)
+                : find(caller, workRequestId).stream()
                         .filter(request -> compartmentId == null || compartmentId.equals(request.owner()))
                         .toList();
-        long now = clocks.now(account);
+        long now = clocks.now(caller.account());
         return Page.of(found, limit, last -> new PageToken(LIST, last.id(), Long.toString(last.acceptedAt())).text())
                 .map(request -> progress(request, now));
     }
 
+    private List<WorkRequest> listVisible(
+            OciCaller caller, @Nullable String compartmentId, @Nullable Position start, int limit) {
+        int batchSize = caller.rights().restrictsQueues() ? Math.max(limit, MIN_BATCH) : limit;
+        List<WorkRequest> visible = new ArrayList<>();
+        Position after = start;
+        while (true) {
+            List<WorkRequest> batch =
+                    store.list(new WorkRequestListing(Provider.OCI, caller.account(), compartmentId, after, batchSize));
+            batch.stream()
+                    .filter(request -> maySee(caller, request))
+                    .limit(limit - visible.size())
+                    .forEach(visible::add);
+            if (visible.size() == limit || batch.size() < batchSize) {
+                return visible;
+            }
+            WorkRequest last = batch.get(batch.size() - 1);
+            after = new Position(last.acceptedAt(), last.id());
+        }
+    }
+
+    /** A work request without a recorded queue is visible only to keys that may use all queues. */
+    private static boolean maySee(OciCaller caller, WorkRequest request) {
+        return caller.rights().allowsQueue(request.attributes().getOrDefault(QUEUE_NAME, ""));
+    }
+
     /** Lists the errors of a work request: none, since invalid requests are refused at once. */
-    Page<WorkRequestError> listErrors(String account, String workRequestId, @Nullable String page) {
+    Page<WorkRequestError> listErrors(OciCaller caller, String workRequestId, @Nullable String page) {
         if (page != null) {
             throw PageToken.invalidToken();
         }
-        require(account, workRequestId);
+        require(caller, workRequestId);
         return new Page<>(List.of(), null);
     }
 
     /** Lists the events of a work request until now, in chronological order. */
-    Page<WorkRequestLogEntry> listLogs(String account, String workRequestId, int limit, @Nullable String page) {
+    Page<WorkRequestLogEntry> listLogs(OciCaller caller, String workRequestId, int limit, @Nullable String page) {
         String list = "logs " + workRequestId;
         PageToken after = PageToken.read(page, list);
         long begin = after == null ? 0 : Math.max(0, after.number() + 1);
         List<WorkRequestLogEntry> rest =
-                log(work(require(account, workRequestId))).stream().skip(begin).toList();
+                log(work(require(caller, workRequestId))).stream().skip(begin).toList();
         return Page.of(
                 rest, limit, last -> new PageToken(list, workRequestId, Long.toString(begin + limit - 1)).text());
     }
@@ -196,14 +232,15 @@ public class OciWorkRequestService {
         return new Position(token.number(), token.id());
     }
 
-    private WorkRequest require(String account, String id) {
-        return find(account, id).orElseThrow(() -> OciErrors.notFound("work request " + id));
+    private WorkRequest require(OciCaller caller, String id) {
+        return find(caller, id).orElseThrow(() -> OciErrors.notFound("work request " + id));
     }
 
-    private Optional<WorkRequest> find(String account, String id) {
+    private Optional<WorkRequest> find(OciCaller caller, String id) {
         return Ocid.parse(Ocid.WORK_REQUEST, id) == null
                 ? Optional.empty()
-                : store.find(Provider.OCI, id).filter(found -> found.account().equals(account));
+                : store.find(Provider.OCI, id)
+                        .filter(found -> found.account().equals(caller.account()) && maySee(caller, found));
     }
 
     /** Finds the work request that was created with a retry token, if the token is still valid. */

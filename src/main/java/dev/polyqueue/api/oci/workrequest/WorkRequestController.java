@@ -46,7 +46,7 @@ class WorkRequestController {
         return DirectCall.unless(
                 workRequestId == null,
                 () -> workRequests
-                        .list(caller.account(), compartmentId, workRequestId, limit, page)
+                        .list(caller, compartmentId, workRequestId, limit, page)
                         .map(WorkRequestProgress::workRequest)
                         .toResponse(WorkRequestSummaryCollection::new));
     }
@@ -54,7 +54,7 @@ class WorkRequestController {
     /** Gets a work request. The OCID of a new resource is in {@code resources}. */
     @GetMapping("/{workRequestId}") // contract section 2.6
     ResponseEntity<WorkRequest> getWorkRequest(@PathVariable String workRequestId, OciCaller caller) {
-        return workRequests.get(caller.account(), workRequestId).toResponse();
+        return workRequests.get(caller, workRequestId).toResponse();
     }
 
     /** Lists a work request's errors. Always empty, because invalid requests are rejected immediately. */
@@ -64,9 +64,7 @@ class WorkRequestController {
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
             @RequestParam(required = false) @Nullable String page,
             OciCaller caller) {
-        return workRequests
-                .listErrors(caller.account(), workRequestId, page)
-                .toResponse(WorkRequestErrorCollection::new);
+        return workRequests.listErrors(caller, workRequestId, page).toResponse(WorkRequestErrorCollection::new);
     }
 
     /** Lists a work request's log entries. */
@@ -76,8 +74,6 @@ class WorkRequestController {
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
             @RequestParam(required = false) @Nullable String page,
             OciCaller caller) {
-        return workRequests
-                .listLogs(caller.account(), workRequestId, limit, page)
-                .toResponse(WorkRequestLogEntryCollection::new);
+        return workRequests.listLogs(caller, workRequestId, limit, page).toResponse(WorkRequestLogEntryCollection::new);
     }
 }

@@ -14,6 +14,7 @@ import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,8 +56,10 @@ class QueueRightsIT {
             if (!path.contains("{queueId}") && !path.contains("{consumerGroupId}") && method.equals("GET")) {
                 continue; // lists and work requests
             }
-            String body =
-                    method.startsWith("P") ? BODY.formatted(path.equals("/queues") ? "bills" : "team-x", bills) : "";
+            String body = method.startsWith("P") ? BODY.formatted("team-x", bills) : "";
+            if (method.equals("POST") && !path.contains("{")) {
+                continue; // creations
+            }
             String filled = path.replace("{messageReceipt}", "x");
             assertForbidden(
                     send("team", method, filled.replace("{queueId}", bills).replace("{consumerGroupId}", audit), body));
@@ -68,14 +71,18 @@ class QueueRightsIT {
             }
             tried++;
         }
-        assertThat(tried).isEqualTo(18);
+        assertThat(tried).isEqualTo(16);
+        assertNameForbidden(send("team", "POST", "/queues", BODY.formatted("bills", "")));
+        Answer consumerGroup = send("team", "POST", "/consumerGroups", BODY.formatted("team-x", bills));
+        consumerGroup.refused(400, "RelatedResourceNotAuthorizedOrNotFound");
+        assertThat(consumerGroup.body()).doesNotContain("bills");
         assertThat(send("owner", "GET", "/workRequests", "").ok().body()).isEqualTo(before);
     }
 
     @Test
     void aKeyCannotRenameItsQueueToANameThatItMayNotUse() {
         String own = create("/queues", "team-orders", "");
-        assertForbidden(send("team", "PUT", "/queues/" + own, "{\"displayName\":\"bills\"}"));
+        assertNameForbidden(send("team", "PUT", "/queues/" + own, "{\"displayName\":\"bills\"}"));
         send("team", "PUT", "/queues/" + own, "{\"displayName\":\"team-returns\"}")
                 .accepted();
     }
@@ -87,6 +94,48 @@ class QueueRightsIT {
             assertThat(send("owner", "GET", list, "").items()).isNotEmpty();
             assertThat(send("team", "GET", list, "").items()).isEmpty();
         }
+    }
+
+    @Test
+    void aKeySeesOnlyTheWorkRequestsOfItsQueues() {
+        String list = "/workRequests?compartmentId=watched";
+        List<String> own = new ArrayList<>();
+        List<String> foreign = new ArrayList<>();
+        for (String name : List.of("team-a", "bills", "team-b", "bills")) {
+            List<String> work = name.equals("bills") ? foreign : own;
+            String details = BODY.replace("\"c\"", "\"watched\"");
+            work.add(send("owner", "POST", "/queues", details.formatted(name, ""))
+                    .accepted());
+            String queue = resourceOf(work.get(work.size() - 1));
+            work.add(send("owner", "POST", "/consumerGroups", details.formatted("group", queue))
+                    .accepted());
+            work.add(send("owner", "PUT", "/queues/" + queue, "{\"visibilityInSeconds\":2}")
+                    .accepted());
+            work.add(send("owner", "DELETE", "/queues/" + queue, "").accepted());
+        }
+
+        List<String> listed = new ArrayList<>();
+        for (String page = ""; page != null; ) {
+            Answer answer = send("team", "GET", list + "&limit=1" + page, "");
+            assertThat(answer.items()).hasSize(1);
+            listed.add(answer.at("/items/0/id").stringValue());
+            page = answer.response()
+                    .headers()
+                    .firstValue("opc-next-page")
+                    .map("&page="::concat)
+                    .orElse(null);
+        }
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(own);
+        assertThat(send("owner", "GET", list + "&limit=100", "").items()).hasSize(16);
+        for (String part : List.of("", "/logs", "/errors")) {
+            own.forEach(
+                    id -> send("team", "GET", "/workRequests/" + id + part, "").ok());
+            foreign.forEach(id ->
+                    send("team", "GET", "/workRequests/" + id + part, "").refused(404, "NotAuthorizedOrNotFound"));
+        }
+        assertThat(send("team", "GET", list + "&workRequestId=" + foreign.get(0), "")
+                        .items())
+                .isEmpty();
     }
 
     @Test
@@ -150,7 +199,15 @@ class QueueRightsIT {
         }
     }
 
+    /** Only the OCID that the caller sent may appear, as for a resource that does not exist. */
     private static void assertForbidden(Answer answer) {
+        assertThat(answer.json().at("/message").stringValue())
+                .as("%s", answer.response().request())
+                .matches("Authorization failed or requested resource not found: (queue|consumer group) ocid1\\S+");
+        answer.refused(404, "NotAuthorizedOrNotFound");
+    }
+
+    private static void assertNameForbidden(Answer answer) {
         assertThat(answer.body()).as("%s", answer.response().request()).contains("may not use the queue bills");
         answer.refused(404, "NotAuthorizedOrNotFound");
     }
@@ -173,7 +230,10 @@ class QueueRightsIT {
     }
 
     private static String create(String path, String details) {
-        String work = send("owner", "POST", path, details).accepted();
+        return resourceOf(send("owner", "POST", path, details).accepted());
+    }
+
+    private static String resourceOf(String work) {
         return send("owner", "GET", "/workRequests/" + work, "")
                 .at("/resources/0/identifier")
                 .stringValue();

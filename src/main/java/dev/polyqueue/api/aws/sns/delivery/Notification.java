@@ -93,10 +93,10 @@ final class Notification {
     }
 
     /** The event that invokes a subscribed function, in UTF-8. Signs it as {@link #payload} does. */
-    byte[] event(Subscription subscription) {
+    byte[] event(Subscription subscription, String linkEnd) {
         String arn = SubscriptionArn.of(topic.key(), subscription.name()).toString();
         return payload(SubscriptionProtocol.LAMBDA, Form.IN_EVENT)
-                .bodyBetween(EVENT_HEAD.formatted(Json.write(arn)), subscription, EVENT_TAIL);
+                .bodyBetween(EVENT_HEAD.formatted(Json.write(arn)), linkEnd, EVENT_TAIL);
     }
 
     private synchronized Payload payload(SubscriptionProtocol protocol, Form form) {

@@ -2,7 +2,6 @@ package dev.polyqueue.api.aws.sns.delivery;
 
 import dev.polyqueue.api.aws.sqs.message.SqsServiceSender;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.engine.topic.Subscription;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,15 +41,18 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
                 head, tail, List.of(), once(() -> SqsServiceSender.whyInvalid(text(head) + text(tail), List.of())));
     }
 
-    /** The body for one subscription: a new array for an envelope, else the shared one. */
-    byte[] body(Subscription subscription) {
-        return tail == null ? head : bodyBetween("", subscription, "");
+    /**
+     * The body for one subscription: a new array for an envelope, else the shared one.
+     *
+     * @param linkEnd the subscription's part of the unsubscribe link
+     */
+    byte[] body(String linkEnd) {
+        return tail == null ? head : bodyBetween("", linkEnd, "");
     }
 
     /** The envelope for one subscription with a text before and after it, copied only once. */
-    byte[] bodyBetween(String before, Subscription subscription, String after) {
-        List<byte[]> parts =
-                List.of(utf8(before), head, utf8(subscription.name()), Objects.requireNonNull(tail), utf8(after));
+    byte[] bodyBetween(String before, String linkEnd, String after) {
+        List<byte[]> parts = List.of(utf8(before), head, utf8(linkEnd), Objects.requireNonNull(tail), utf8(after));
         ByteBuffer body =
                 ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
         parts.forEach(body::put);
@@ -58,10 +60,8 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
     }
 
     /** The size in bytes, as a queue counts it. */
-    long size(Subscription subscription) {
-        return head.length
-                + (tail == null ? 0 : subscription.name().length() + tail.length)
-                + SnsMessage.sizeOf(attributes);
+    long size(String linkEnd) {
+        return head.length + (tail == null ? 0 : linkEnd.length() + tail.length) + SnsMessage.sizeOf(attributes);
     }
 
     private static byte[] utf8(String text) {

@@ -15,6 +15,7 @@ import dev.polyqueue.api.aws.sns.http.DeliveryPolicy;
 import dev.polyqueue.api.aws.sns.http.HttpDelivery;
 import dev.polyqueue.api.aws.sns.http.HttpMessage;
 import dev.polyqueue.api.aws.sns.signature.MessageSigner;
+import dev.polyqueue.api.aws.sns.signature.UnsubscribeLinkSigner;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
@@ -64,6 +65,7 @@ class SnsPushSender implements PushSender {
     private final HttpDelivery http;
     private final FunctionDelivery functions;
     private final MessageSigner signer;
+    private final UnsubscribeLinkSigner links;
     private final PushLog pushLog;
     private final AccountWarningLog warnings;
     private final SnsSettings settings;
@@ -88,6 +90,7 @@ class SnsPushSender implements PushSender {
             HttpDelivery http,
             FunctionDelivery functions,
             MessageSigner signer,
+            UnsubscribeLinkSigner links,
             PushLog pushLog,
             AccountWarningLog warnings,
             SnsSettings settings,
@@ -97,6 +100,7 @@ class SnsPushSender implements PushSender {
         this.http = http;
         this.functions = functions;
         this.signer = signer;
+        this.links = links;
         this.pushLog = pushLog;
         this.warnings = warnings;
         this.settings = settings;
@@ -135,7 +139,7 @@ class SnsPushSender implements PushSender {
                     "its escaped control characters alone exceed the queue's MaximumMessageSize of " + limit);
         }
         Payload payload = payload(push);
-        long size = payload.size(push.subscription());
+        long size = payload.size(links.linkEnd(push.subscription()));
         return size > limit
                 ? Optional.of("it is " + size + " bytes, but the queue's MaximumMessageSize is " + limit)
                 : payload.whyInvalid().get();
@@ -162,7 +166,7 @@ class SnsPushSender implements PushSender {
         return SqsServiceSender.message(
                 queue,
                 SENDER_ID,
-                payload.body(push.subscription()),
+                payload.body(links.linkEnd(push.subscription())),
                 payload.attributes(),
                 system(push, SnsMessage.TRACE_HEADER),
                 group,
@@ -222,7 +226,8 @@ class SnsPushSender implements PushSender {
                     "its escaped control characters alone exceed the event size limit of " + MAX_EVENT_BYTES
                             + " bytes"));
         }
-        return functions.invoke(push.topic(), endpoint, () -> notification(push).event(push.subscription()));
+        return functions.invoke(
+                push.topic(), endpoint, () -> notification(push).event(push.subscription(), links.linkEnd(push.subscription())));
     }
 
     private CompletableFuture<AttemptResult> discard(Push push, String reason) {
@@ -250,7 +255,7 @@ class SnsPushSender implements PushSender {
                 messageId(push),
                 arn.topic().toString(),
                 arn.toString(),
-                payload(push).body(push.subscription()),
+                payload(push).body(links.linkEnd(push.subscription())),
                 attributes(push).raw(),
                 system(push, SnsMessage.TRACE_HEADER));
     }

@@ -17,6 +17,7 @@ import dev.polyqueue.api.aws.sns.SnsTopicFinder;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
+import dev.polyqueue.api.aws.sns.signature.UnsubscribeLinkSigner;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
@@ -48,6 +49,7 @@ class SnsSubscriptionService {
     private final SnsSubscriptionFinder finder;
     private final SnsAccessControl access;
     private final ConfirmationSender confirmations;
+    private final UnsubscribeLinkSigner links;
     private final PushPolicy pushPolicy;
     private final Leniency leniency;
     private final AwsSettings settings;
@@ -59,6 +61,7 @@ class SnsSubscriptionService {
             SnsSubscriptionFinder finder,
             SnsAccessControl access,
             ConfirmationSender confirmations,
+            UnsubscribeLinkSigner links,
             PushPolicy pushPolicy,
             Leniency leniency,
             AwsSettings settings,
@@ -68,6 +71,7 @@ class SnsSubscriptionService {
         this.finder = finder;
         this.access = access;
         this.confirmations = confirmations;
+        this.links = links;
         this.pushPolicy = pushPolicy;
         this.leniency = leniency;
         this.settings = settings;
@@ -265,6 +269,9 @@ class SnsSubscriptionService {
             access.checkName(caller, topic.key());
             topic.subscription(arn.id()).ifPresent(subscription -> {
                 if (!mayDelete(caller, topic, subscription)) {
+                    if (!links.accepts(subscription, request.token())) {
+                        throw SnsError.UNSUBSCRIBE_NEEDS_OWNER.exception();
+                    }
                     confirmations.prepare();
                 }
                 topics.edit(topic.key(), locked -> unsubscribe(locked, arn, caller));

@@ -2,4 +2,6 @@ package dev.polyqueue.api.aws.sns.subscription;
 
 import org.jspecify.annotations.Nullable;
 
-record UnsubscribeRequest(@Nullable String subscriptionArn) {}
+/** @param token our addition to the unsubscribe links of a server with keys */
+record UnsubscribeRequest(
+        @Nullable String subscriptionArn, @Nullable String token) {}

@@ -1,0 +1,49 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A list of keys or users in the keys file.
+ *
+ * @param noun what an entry is called in messages
+ * @param idField the field that identifies an entry
+ * @param fields all valid fields
+ */
+record EntryList(String section, String noun, String idField, List<String> fields) {
+
+    /**
+     * Returns the entries by ID. A faulty entry keeps its previous version, so that a typo neither locks a caller out
+     * nor lifts a restriction, and does not hold up the other changes.
+     *
+     * @param reader reads an entry, and adds its mistakes to the problems
+     */
+    <T> Map<String, T> read(
+            Section file, Map<String, T> previous, Function<Section, @Nullable T> reader, Problems problems) {
+        boolean isWellFormed = !file.items(section).isEmpty();
+        Map<String, T> entries = new HashMap<>();
+        Map<String, Location> locations = new HashMap<>();
+        for (Value item : Value.oneOrMore(file.valueOrMisspelled(section))) {
+            int before = problems.count();
+            // A malformed or misspelled list is one mistake, and makes all of its entries faulty
+            Section entry = new Section(item, "a " + noun, fields, isWellFormed ? problems : new Problems());
+            T read = isWellFormed ? reader.apply(entry) : null;
+            String id = Value.text(entry.valueOrMisspelled(idField));
+            Location first = locations.putIfAbsent(id, item.location());
+            if (first != null && read != null) {
+                problems.add(
+                        item.location(), "the " + noun + " " + id + " is already declared on line " + first.line());
+            }
+            T version = read != null && problems.count() == before ? read : previous.get(id);
+            entries.compute(id, (same, earlier) -> version);
+        }
+        return entries;
+    }
+}
