@@ -11,11 +11,12 @@ ALTER TABLE cluster ALTER last_server_number TYPE integer USING last_server_numb
 ALTER TABLE queue ADD COLUMN IF NOT EXISTS deduplication_ms bigint NOT NULL DEFAULT 300000;
 ALTER TABLE queue ALTER deduplication_ms DROP DEFAULT;
 
--- The work request of an OCI deletion holds the queue's last state, as JSON text.
+-- The work request of an OCI deletion holds the queue's last state as JSON, in which the settings precede all tags.
+-- It is edited as text, because jsonb cannot hold a tag with a zero character.
 UPDATE work_request
-SET attributes = attributes || jsonb_build_object('lastState', jsonb_insert(
-        (attributes ->> 'lastState')::jsonb, '{definition,settings,deduplicationWindow}', '"PT5M"')::text)
-WHERE (attributes ->> 'lastState')::jsonb #> '{definition,settings}' ? 'deduplicationWindow' IS FALSE;
+SET attributes = attributes || jsonb_build_object('lastState',
+        regexp_replace(attributes ->> 'lastState', '"bucketing":', '"deduplicationWindow":"PT5M","bucketing":'))
+WHERE split_part(attributes ->> 'lastState', '"bucketing":', 1) NOT LIKE '%"deduplicationWindow":%';
 
 -- Only the new index reads a message table, with one row for each message group.
 DO $$

@@ -60,6 +60,9 @@ class TestTiersTest {
     private static final Set<String> SHARED =
             Set.of(SharedServer.class.getName(), TestPostgres.class.getName(), CitusCluster.class.getName());
 
+    /** It starts servers, but nobody may skip it, because a mistake would lock users out of their data. */
+    private static final String ALWAYS_QUICK = "StoredFormatsIT";
+
     private static final JavaClasses TESTS = TestClasses.in("dev.polyqueue");
 
     /** Each is a package, a space and a location such as {@code (Name.java:12)}. ArchUnit doesn't see strings. */
@@ -69,6 +72,7 @@ class TestTiersTest {
     void testsThatStartSomethingOrCanBeSkippedAreSlow() {
         List<String> violations = TESTS.stream()
                 .filter(type -> outermost(type).getName().matches(".*(IT|Test)") && !isSlow(type))
+                .filter(type -> !type.getSimpleName().equals(ALWAYS_QUICK))
                 .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
                 .filter(type -> type.isTopLevelClass() || type.isAnnotatedWith("org.junit.jupiter.api.Nested"))
                 .flatMap(TestTiersTest::violations)

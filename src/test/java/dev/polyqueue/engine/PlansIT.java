@@ -243,7 +243,7 @@ class PlansIT {
             "10", List.of("lastSequence", "limit", "maxReceives", "perGroup"),
             "1500", List.of("channel", "last", "messageGroup"),
             "2000", List.of("now"),
-            "5000", List.of("lookAhead", "maxBytes", "retention", "until"),
+            "5000", List.of("lookAhead", "maxBytes", "newestId", "retention", "until"),
             "true", List.of("anyQueue"),
             "FIFO", List.of("kind"),
             "FIFO_CHANNEL", List.of("bucketing"));

@@ -103,9 +103,9 @@ class SmallDiskIT {
         int accepted = fill(queue, 80);
 
         assertThat(server.output()).contains("The database is out of disk space", "MB are reserved");
+        assertThat(server.ready()).as("consumers can still make room").isTrue();
         assertThat(drain(queue)).isEqualTo(accepted);
         sendWhenAccepted(queue);
-        await("readiness").atMost(PATIENCE).until(server::ready);
         drain(queue);
     }
 

@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /**
- * A database that responds but stores nothing: the log and the readiness say why, and the server recovers by itself.
+ * A database that responds but stores nothing: the log says why, and the server recovers by itself.
  */
 @Order(1)
 @Slow
@@ -105,6 +105,8 @@ class UnwritableDatabaseIT {
                     """);
         }
         assertSendsFail("The database is out of disk space");
+        assertThat(server.ready()).as("consumers can still make room").isTrue();
+        assertThat(metrics()).containsPattern("(?m)^polyqueue_database_available\\S* 0");
         assertThat(metrics()).as("message counts need no writes").contains("polyqueue_queue_messages{");
         assertReceivesAndDeletes();
         if (hasOwnDisk) {
@@ -124,6 +126,9 @@ class UnwritableDatabaseIT {
                 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() "
                         + "AND pid <> pg_backend_pid()");
         assertSendsFail("The database is read-only");
+        HttpResponse<String> health = new AdminClient(server.url()).readiness();
+        assertThat(health.statusCode()).isEqualTo(503);
+        assertThat(health.body()).contains("The database is read-only");
         assertNoServerStarts(DATABASE);
         execute(DATABASE, "ALTER DATABASE " + DATABASE.name() + " RESET default_transaction_read_only");
         assertRecovers();
@@ -147,13 +152,9 @@ class UnwritableDatabaseIT {
 
     private void assertSendsFail(String reason) {
         await("failure of sends").atMost(PATIENCE).until(() -> !sends());
-        await("loss of readiness").atMost(PATIENCE).until(() -> !server.ready());
         for (int i = 0; i < 20; i++) {
             assertThat(sends()).isFalse();
         }
-        HttpResponse<String> health = new AdminClient(server.url()).readiness();
-        assertThat(health.statusCode()).isEqualTo(503);
-        assertThat(health.body()).contains(reason);
         await("warning in the log").atMost(PATIENCE).until(() -> !warnings().isEmpty());
         assertThat(warnings()).singleElement().asString().contains(reason);
     }

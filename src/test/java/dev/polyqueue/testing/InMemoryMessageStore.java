@@ -312,7 +312,13 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Boolean> purgeSome(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
+    public long newestId(Queue queue, List<Channel> channels) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> purgeSome(
+            Queue queue, List<ConsumerGroup> groups, List<Channel> channels, long newestId) {
         throw new UnsupportedOperationException();
     }
 

@@ -22,7 +22,7 @@ final class TaskRateLimiter {
     /**
      * The state of one task.
      *
-     * @param since when the task started by the account's clock, moved forward by each pause
+     * @param since when the task started by the account's clock, moved forward by each pause and back with the clock
      * @param moved its message count at the start
      * @param lastAt the time of its latest step by the account's clock
      * @param lastNanos the same time by {@link System#nanoTime}
@@ -52,7 +52,9 @@ final class TaskRateLimiter {
         Run last = runs.getOrDefault(taskId, new Run(now, moved, now, nanos));
         // A pause is time that has passed on both clocks: a test may have frozen or advanced the account's.
         long pause = Math.min(now - last.lastAt, TimeUnit.NANOSECONDS.toMillis(nanos - last.lastNanos));
-        Run run = new Run(pause > MAX_PAUSE_MILLIS ? last.since + pause : last.since, last.moved, now, nanos);
+        boolean setBack = now < last.lastAt;
+        Run run =
+                new Run(pause > MAX_PAUSE_MILLIS || setBack ? last.since + pause : last.since, last.moved, now, nanos);
         runs.put(taskId, run);
         long first = run.moved == 0 ? 1 : 0;
         return Math.max(0, (now - run.since) * perSecond / SECOND + first - (moved - run.moved));

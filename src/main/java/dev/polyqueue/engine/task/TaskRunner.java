@@ -112,6 +112,10 @@ public class TaskRunner {
             return false;
         }
         long now = clocks.now(task.account());
+        // The clock may have been set back while the stored times have not. A reset that begins later waits for the row
+        if (receivers.isPaused(task.account())) {
+            return false;
+        }
         return handler.step(task, rates.allowance(id, task.changedMessages(), task.perSecond(), now), now, context);
     }
 

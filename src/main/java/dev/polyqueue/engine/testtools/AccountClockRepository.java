@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.testtools;
 
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
@@ -10,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,9 @@ class AccountClockRepository {
             """;
 
     private static final String ALL = "SELECT account, lead_ms, frozen_at FROM account_clock";
+
+    /** Only a deletion conflicts with this lock, so a skipped row is as good as gone. */
+    private static final String HOLD = ALL + " WHERE account = ANY (:accounts::text[]) FOR KEY SHARE SKIP LOCKED";
 
     private static final String REMOVE =
             "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
@@ -95,6 +100,26 @@ class AccountClockRepository {
             WHERE topic_id = :topicId AND %s AND expires_at > :now
             """.formatted(FifoTopicRepository.USE_EXPIRY_INDEX);
 
+    /**
+     * Like {@link #MOVE_BACK}, for an account's tasks. It comes first, to wait for their running steps. Move tasks keep
+     * their order, and scan again from the start because the order of the messages may change.
+     */
+    private static final String MOVE_TASKS_BACK = """
+            UPDATE move_task
+            SET passed_visible_at = 0,
+                started_at = started_at - (SELECT greatest(max(started_at), :time) - :time FROM move_task
+                                           WHERE account = :account)
+            WHERE account = :account;
+
+            WITH locked AS MATERIALIZED (
+              SELECT id FROM bulk_task WHERE account = :account AND status IN ('SELECTING', 'SELECTED', 'RUNNING')
+              FOR UPDATE)
+            UPDATE bulk_message
+            SET visible_at = ARRAY(SELECT greatest(seen.time - :lead, least(seen.time, :now))
+                                   FROM unnest(visible_at) WITH ORDINALITY AS seen(time, number) ORDER BY number)
+            WHERE task_id IN (TABLE locked)
+            """;
+
     /** Finishes the work requests whose finish time would now be in the future. */
     private static final String MOVE_WORK_REQUESTS_BACK = """
             UPDATE work_request
@@ -124,6 +149,14 @@ class AccountClockRepository {
         return jdbc.sql(ALL).query((row, n) -> clock(row)).list();
     }
 
+    /** Returns the accounts' saved clocks, and keeps them from being removed until the transaction ends. */
+    List<SavedClock> hold(List<String> accounts) {
+        return jdbc.sql(HOLD)
+                .param("accounts", texts(accounts, account -> account))
+                .query((row, n) -> clock(row))
+                .list();
+    }
+
     Optional<SavedClock> remove(String account) {
         return jdbc.sql(REMOVE)
                 .param("account", account)
@@ -138,6 +171,13 @@ class AccountClockRepository {
      * @param leadMillis how far the clock was set back
      */
     void moveBack(String account, long now, long leadMillis) {
+        OffsetDateTime time = Instant.ofEpochMilli(now).atOffset(ZoneOffset.UTC);
+        jdbc.sql(MOVE_TASKS_BACK)
+                .param("account", account)
+                .param("time", time)
+                .param("now", now)
+                .param("lead", leadMillis)
+                .update();
         for (Shard<AccountConsumerGroup> shard :
                 shardRunner.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId)) {
             shard.sql(jdbc, MOVE_BACK)
@@ -158,7 +198,7 @@ class AccountClockRepository {
         }
         jdbc.sql(MOVE_WORK_REQUESTS_BACK)
                 .param("account", account)
-                .param("now", Instant.ofEpochMilli(now).atOffset(ZoneOffset.UTC))
+                .param("now", time)
                 .update();
     }
 

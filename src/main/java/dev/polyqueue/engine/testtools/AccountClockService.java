@@ -2,6 +2,7 @@ package dev.polyqueue.engine.testtools;
 
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,9 +19,15 @@ public class AccountClockService {
 
     private final AccountClockRepository repository;
     private final ClockRegistry clocks;
+    private final SavedClockTracker tracker;
     private final List<PendingWork> pendingWork;
 
-    AccountClockService(AccountClockRepository repository, ClockRegistry clocks, List<PendingWork> pendingWork) {
+    AccountClockService(
+            AccountClockRepository repository,
+            ClockRegistry clocks,
+            SavedClockTracker tracker,
+            List<PendingWork> pendingWork) {
+        this.tracker = tracker;
         this.repository = repository;
         this.clocks = clocks;
         this.pendingWork = List.copyOf(pendingWork);
@@ -30,7 +37,11 @@ public class AccountClockService {
      * Saves an account's clock as showing the given time, in epoch milliseconds. The clock itself may be moved later.
      */
     public void save(String account, long time) {
-        repository.save(new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null));
+        SavedClock saved =
+                new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null);
+        tracker.untrack(account);
+        repository.save(saved);
+        TransactionRunner.afterCommit(() -> tracker.track(saved));
     }
 
     /** Sets all clocks to what the database has saved, and returns the accounts that have a saved clock. */
@@ -38,6 +49,7 @@ public class AccountClockService {
         Set<String> accounts = new HashSet<>();
         for (SavedClock saved : repository.all()) {
             clocks.restore(saved.account(), saved.leadMillis(), saved.frozenAt());
+            tracker.track(saved);
             accounts.add(saved.account());
         }
         clocks.times().own().keySet().stream()
@@ -59,6 +71,7 @@ public class AccountClockService {
      */
     public void forget(String account, long leadMillis) {
         long now = clocks.service().now();
+        tracker.untrack(account);
         long saved =
                 repository.remove(account).map(clock -> clock.time(now) - now).orElse(0L);
         long lead = leadMillis > 0 ? leadMillis : saved;

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.message.store.JointWrite;
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.End;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
@@ -45,6 +46,7 @@ class PushService implements MeterBinder, AutoCloseable {
     private final BatchExecutor<PushJob> batches;
     private final TransactionExecutor shortTransactions;
     private final MemoryBudget memory;
+    private final ClockGuard clockGuard;
 
     PushService(
             PushRepository repository,
@@ -52,6 +54,7 @@ class PushService implements MeterBinder, AutoCloseable {
             MessageService messages,
             TransactionExecutor shortTransactions,
             MemoryBudget memory,
+            ClockGuard clockGuard,
             DatabaseTimeouts timeouts,
             Distribution distribution) {
         this.repository = repository;
@@ -61,6 +64,7 @@ class PushService implements MeterBinder, AutoCloseable {
                 new BatchExecutor<>("push", 1, topicId -> 0, timeouts, distribution::isReachable, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
+        this.clockGuard = clockGuard;
     }
 
     /**
@@ -87,7 +91,16 @@ class PushService implements MeterBinder, AutoCloseable {
 
     /** Finds each subscription's oldest due pushes, without reading their messages. */
     CompletableFuture<List<DuePush>> due(List<DuePush.Search> searches) {
-        return submitUnlessEmpty(searches, repository::due, List.of());
+        return submitUnlessEmpty(
+                searches,
+                wanted -> {
+                    List<DuePush> found = repository.due(wanted);
+                    if (!found.isEmpty()) {
+                        clockGuard.hold(account -> true); // an attempt discards a message that has expired
+                    }
+                    return found;
+                },
+                List.of());
     }
 
     /** Stores the new leases of due pushes. Completes with those that no other server has taken meanwhile. */

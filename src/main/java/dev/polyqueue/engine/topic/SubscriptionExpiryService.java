@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicRepository.Expiry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -16,13 +17,19 @@ class SubscriptionExpiryService {
     private final TopicService topics;
     private final TransactionRunner transactions;
     private final ClockRegistry clocks;
+    private final ClockGuard clockGuard;
 
     SubscriptionExpiryService(
-            TopicRepository repository, TopicService topics, TransactionRunner transactions, ClockRegistry clocks) {
+            TopicRepository repository,
+            TopicService topics,
+            TransactionRunner transactions,
+            ClockRegistry clocks,
+            ClockGuard clockGuard) {
         this.repository = repository;
         this.topics = topics;
         this.transactions = transactions;
         this.clocks = clocks;
+        this.clockGuard = clockGuard;
     }
 
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
@@ -30,7 +37,10 @@ class SubscriptionExpiryService {
         ClockRegistry.Times times = clocks.times();
         for (Expiry expiry : transactions.call(() -> repository.findExpiries(Instant.ofEpochMilli(times.latest())))) {
             if (expiry.at().toEpochMilli() <= times.of(expiry.account())) {
-                topics.edit(expiry.topic(), locked -> removeExpired(locked, clocks.now(expiry.account())));
+                topics.edit(expiry.topic(), locked -> {
+                    clockGuard.hold(expiry.account()::equals);
+                    return removeExpired(locked, clocks.now(expiry.account()));
+                });
             }
         }
     }

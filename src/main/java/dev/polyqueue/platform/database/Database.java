@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
@@ -21,6 +22,8 @@ record Database(
         String jdbcUrl, @Nullable String user, @Nullable String password, Map<String, String> properties) {
 
     static final String APPLICATION_NAME = "polyqueue";
+
+    private static final int CONNECT_SECONDS = 5;
 
     /** Long enough for a database that is very busy. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
@@ -102,12 +105,24 @@ record Database(
         return connection;
     }
 
-    /** Returns driver properties that put a timeout on every wait. URL parameters override them. */
-    static Properties driverProperties(String applicationName, Duration loginTimeout, Duration socketTimeout) {
+    /** The longest that a connection can spend on silent hosts before it tries the URL's last one. */
+    Duration failoverTime() {
+        int hosts = StringUtils.countOccurrencesOf(String.valueOf(driverProperty(PGProperty.PG_HOST)), ",") + 1;
+        int perHost = NumberUtils.toInt(driverProperty(PGProperty.CONNECT_TIMEOUT));
+        return Duration.ofSeconds(Math.max(CONNECT_SECONDS, perHost)).multipliedBy(hosts - 1L);
+    }
+
+    /**
+     * Returns driver properties that put a timeout on every wait. URL parameters override them.
+     *
+     * @param loginTimeout for the host that answers
+     */
+    Properties driverProperties(String applicationName, Duration loginTimeout, Duration socketTimeout) {
         Properties properties = new Properties();
         properties.setProperty("ApplicationName", applicationName);
-        properties.setProperty("connectTimeout", "5");
-        properties.setProperty("loginTimeout", Long.toString(loginTimeout.toSeconds()));
+        properties.setProperty("connectTimeout", Integer.toString(CONNECT_SECONDS));
+        properties.setProperty(
+                "loginTimeout", Long.toString(loginTimeout.plus(failoverTime()).toSeconds()));
         properties.setProperty("socketTimeout", Long.toString(socketTimeout.toSeconds()));
         properties.setProperty("socketFactory", LingeringSocketFactory.class.getName());
         return properties;

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.transaction.Outage;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +13,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * The database's readiness check: reports whether a send would succeed now, and if not, why. The server stays ready
- * while a Citus worker is down, because queues on other workers still work and no other server could do better.
+ * The database's readiness check: reports whether a write would succeed now, and if not, why. The server stays ready
+ * while a Citus worker is down, because queues on other workers still work and no other server could do better. It also
+ * stays ready on a full disk, which consumers must be able to empty.
  */
 final class DatabaseHealth implements HealthIndicator {
 
@@ -40,7 +42,9 @@ final class DatabaseHealth implements HealthIndicator {
     @Override
     public Health health() {
         // Checks the workers again after the probe, which may be the first call to hit a failed one
-        if (status.outage() == null && (status.hasFailedWorker() || canStore() || status.hasFailedWorker())) {
+        Outage outage = status.outage();
+        boolean serving = outage == null || outage == Outage.DISK_FULL;
+        if (serving && (status.hasFailedWorker() || canStore() || status.hasFailedWorker())) {
             return Health.up().build();
         }
         return Health.down()
@@ -67,7 +71,9 @@ final class DatabaseHealth implements HealthIndicator {
         try {
             runningProbe().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException failure) {
+            return Outage.of(failure) == Outage.DISK_FULL;
+        } catch (TimeoutException e) {
             return false;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

@@ -140,7 +140,10 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
     private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts, DatabaseStart start) {
         // The socket timeout is only a backstop for abandoned logins. SupervisedDataSource aborts calls sooner.
         Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        Properties defaults = Database.driverProperties(start.installationName(), Duration.ofSeconds(5), longestCall);
+        pool.setConnectionTimeout(
+                pool.getConnectionTimeout() + start.database().failoverTime().toMillis());
+        Properties defaults =
+                start.database().driverProperties(start.installationName(), Duration.ofSeconds(5), longestCall);
         defaults.setProperty("prepareThreshold", "1");
         defaults.putAll(start.database().properties());
         defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);

@@ -2,8 +2,9 @@ package dev.polyqueue.platform.postgres;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The settings of the bundled server. As command-line options they override its configuration file. */
 final class ServerOptions {
@@ -14,15 +15,24 @@ final class ServerOptions {
 
     /** No option has a space or a quote, because on Windows they pass through a shell. */
     static List<String> of(Disk disk, int port, boolean durable) {
-        List<String> options = new ArrayList<>();
-        for (String setting : settings(disk, port, durable)) {
-            options.addAll(List.of("-c", setting));
-        }
-        if (System.getProperty("os.name").equals("Linux")) {
+        return Stream.concat(
+                        settings(disk, port, durable).stream(),
+                        syncMethod(System.getProperty("os.name"), durable).stream())
+                .flatMap(setting -> Stream.of("-c", setting))
+                .toList();
+    }
+
+    /** @param system as in the property {@code os.name} */
+    static Optional<String> syncMethod(String system, boolean durable) {
+        if (system.equals("Linux")) {
             // makes recovery after a crash flush all files with one system call: file by file it takes seconds
-            options.addAll(List.of("-c", "recovery_init_sync_method=syncfs"));
+            return Optional.of("recovery_init_sync_method=syncfs");
         }
-        return options;
+        // Elsewhere, the default can leave a commit in the drive's cache. See "Reliability" in PostgreSQL's manual
+        if (durable && system.startsWith("Mac")) {
+            return Optional.of("wal_sync_method=fsync_writethrough");
+        }
+        return durable && system.startsWith("Windows") ? Optional.of("wal_sync_method=fsync") : Optional.empty();
     }
 
     private static List<String> settings(Disk disk, int port, boolean durable) {

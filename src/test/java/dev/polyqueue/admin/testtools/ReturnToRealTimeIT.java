@@ -11,14 +11,20 @@ import com.oracle.bmc.queue.model.UpdateMessageDetails;
 import com.oracle.bmc.queue.requests.DeleteMessageRequest;
 import com.oracle.bmc.queue.requests.UpdateMessageRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
+import dev.polyqueue.engine.testtools.AccountClockService;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.resilience.Breakpoint;
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +100,81 @@ class ReturnToRealTimeIT {
             account.tools.post("clock/advance", "{\"by\":\"61m\"}");
             assertThat(account.get(jobs)).containsExactly("released");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPacedRedriveMovesAllMessages(boolean fromConsole) {
+        try (CreatedAccount created = CreatedAccount.with("""
+                sqs:
+                  queues:
+                    - name: dead
+                    - name: orders
+                      deadLetterQueue: {name: dead, maxReceiveCount: 1}
+                """)) {
+            TestAccount account = created.tools;
+            String orders =
+                    account.sqs.getQueueUrl(get -> get.queueName("orders")).queueUrl();
+            account.post("clock/freeze", "");
+            account.post("clock/advance", TOMORROW);
+            List.of("a", "b", "c").forEach(body -> account.send(orders, body));
+            assertThat(account.receive(orders)).hasSize(3);
+            account.post("clock/advance", "{\"by\":\"1m\"}");
+            assertThat(account.receive(orders)).isEmpty();
+            if (fromConsole) {
+                account.post("queues/dead/tasks", "{\"action\":\"redrive\",\"perSecond\":10,\"start\":true}");
+            } else {
+                account.sqs.startMessageMoveTask(start -> start.maxNumberOfMessagesPerSecond(10)
+                        .sourceArn("arn:aws:sqs:us-east-1:" + account.number + ":dead"));
+            }
+            List<String> redriven = new ArrayList<>();
+            Runnable consume = () -> account.receive(orders).forEach(message -> {
+                redriven.add(message.body());
+                account.delete(orders, message);
+            });
+            await().untilAsserted(() -> {
+                consume.run();
+                assertThat(redriven).hasSize(1); // the frozen clock allows no more
+            });
+
+            account.request("DELETE", "clock", "");
+
+            await().untilAsserted(() -> {
+                consume.run();
+                assertThat(redriven).containsExactlyInAnyOrder("a", "b", "c");
+            });
+        }
+    }
+
+    /** The second server has read the saved clock, as it does when it starts. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Slow
+    @UsesServerPair
+    void noServerExpiresMessagesByAClockThatAnotherHasReset(boolean resetOnSecond) {
+        TestAccount first = TestAccount.on(ServerPair.first());
+        TestAccount second = TestAccount.on(ServerPair.second(), first.number);
+        TestServer stale = resetOnSecond ? ServerPair.first() : ServerPair.second();
+        TestAccount resetting = resetOnSecond ? second : first;
+        String queue = first.createQueue("orders");
+        stale.withoutJobs(() -> {
+            for (boolean inBackground : List.of(true, false)) {
+                first.post("clock/advance", "{\"by\":\"5d\"}");
+                ServerPair.second().bean(AccountClockService.class).restoreAll();
+                stale.bean(MessageMaintenanceService.class).removeExpired();
+                assertThat(stale.bean(ClockRegistry.class).times().own()).containsKey(first.number);
+
+                resetting.request("DELETE", "clock", "");
+                resetting.send(queue, "new");
+                if (inBackground) {
+                    stale.bean(MessageMaintenanceService.class).removeExpired();
+                }
+
+                List<Message> received = (resetOnSecond ? first : second).receive(queue);
+                assertThat(received).extracting(Message::body).containsExactly("new");
+                resetting.delete(queue, received.get(0));
+            }
+        });
     }
 
     /** Needs a whole server, because it halts all writes. */

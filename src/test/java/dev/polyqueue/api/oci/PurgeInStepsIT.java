@@ -24,13 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * A channel's purge deletes everything that was acknowledged before its request, and nothing that is sent after its
- * success is visible. The account's clock is frozen, so all messages have the same time.
+ * A channel's purge deletes everything that was acknowledged before its request, and nothing that is sent after
+ * that. The account's clock is frozen, so all messages have the same time.
  */
 class PurgeInStepsIT {
 
     private static final int STEP = 1_000;
     private static final int BATCH = 20;
+    private static final String FIFO =
+            ",\"queueType\":\"FIFO\",\"fifoConfig\":{\"isContentBasedDedupEnabled\":\"TRUE\"}";
 
     private TestDatabase database;
     private TestAccount account;
@@ -72,7 +74,7 @@ class PurgeInStepsIT {
         assertThat(purgeStatuses()).containsExactly("SUCCEEDED");
         put("after", 1);
 
-        assertThat(receive()).contains("after").doesNotContain("before");
+        assertThat(receive()).containsExactly("meanwhile", "after");
     }
 
     @Test
@@ -124,6 +126,39 @@ class PurgeInStepsIT {
     }
 
     @Test
+    void laterStepsLeaveWhatWasPutAfterTheRequest() {
+        createQueue(TestServer.shared(), STEP + BATCH);
+        CompletableFuture<Answer> purge;
+        try (HeldLock lock = HeldLock.on(database, "delivery WHERE queue_id = " + queueId + " ORDER BY id LIMIT 1")) {
+            purge = lock.block(() -> purge(http));
+            put("meanwhile", 1);
+        }
+        Background.result("the purge", purge).accepted();
+
+        assertThat(receive()).containsExactly("meanwhile");
+    }
+
+    @Test
+    void aPurgeOfAFifoChannelLeavesLaterMessagesAndTheirDeduplicationIds() {
+        createQueue(TestServer.shared(), BATCH, FIFO);
+        String later = """
+                {"messages":[{"content":"meanwhile","messageDeduplicationId":"later","metadata":{"channelId":"eu"}}]}""";
+        CompletableFuture<Answer> purge;
+        // The first step waits for another channel's lock, which comes before this channel's
+        http.post(queue + "/messages", later.replace("eu", "asia")).ok();
+        try (HeldLock lock = HeldLock.on(
+                database, "fifo_message_group WHERE queue_id = " + queueId + " AND message_group = 'asia'")) {
+            purge = lock.block(() ->
+                    http.post(queue + "/actions/purge", "{\"purgeType\":\"BOTH\",\"channelIds\":[\"asia\",\"eu\"]}"));
+            http.post(queue + "/messages", later).ok();
+        }
+        Background.result("the purge", purge).accepted();
+        http.post(queue + "/messages", later.replace("meanwhile", "duplicate")).ok();
+
+        assertThat(receive()).containsExactly("meanwhile");
+    }
+
+    @Test
     void aPurgeWithAnOldEtagDeletesNothing() {
         createQueue(TestServer.shared(), BATCH);
         http.put(queue, "{\"displayName\":\"renamed\"}").accepted();
@@ -169,10 +204,14 @@ class PurgeInStepsIT {
     }
 
     private void createQueue(TestServer server, int messages) {
+        createQueue(server, messages, "");
+    }
+
+    private void createQueue(TestServer server, int messages, String members) {
         database = server.database();
         account = TestAccount.on(server);
         http = client(server.url());
-        String work = http.post("/queues", "{\"displayName\":\"jobs\",\"compartmentId\":\"c\"}")
+        String work = http.post("/queues", "{\"displayName\":\"jobs\",\"compartmentId\":\"c\"" + members + "}")
                 .accepted();
         queue = "/queues/"
                 + http.get("/workRequests/" + work)

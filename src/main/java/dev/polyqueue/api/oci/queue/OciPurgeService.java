@@ -58,12 +58,12 @@ class OciPurgeService {
         target.checkMayNameConsumerGroup(details.consumerGroupId());
         Predicate<String> names = consumerGroupNames(target, details.consumerGroupId());
         Predicate<ConsumerGroup> chosen = consumerGroup -> details.purgeType().includes(consumerGroup, names);
-        Futures.await(messages.moveDueDeadLetters(target.engineQueue())); // they no longer count as normal messages
         if (details.channelIds() != null) {
             List<Channel> channels =
                     details.channelIds().stream().map(Channel::named).toList();
             return purgeChannels(target, chosen, channels, precondition);
         }
+        Futures.await(messages.moveDueDeadLetters(target.engineQueue())); // they no longer count as normal messages
         Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
         transactions.call(() -> {
             resources.markBusy(target, work, precondition);
@@ -73,8 +73,8 @@ class OciPurgeService {
     }
 
     /**
-     * Each step also deletes messages that were put since the one before, so the work request and the new etag appear
-     * only after the last step. An interrupted purge leaves neither, and the client can repeat the same request.
+     * The work request and the new etag appear only after the last step. An interrupted purge leaves neither, and the
+     * client can repeat the same request.
      */
     private String purgeChannels(
             OciQueue target, Predicate<ConsumerGroup> chosen, List<Channel> channels, Precondition precondition) {

@@ -189,12 +189,17 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
+    public long newestId(Queue queue, List<Channel> channels) {
+        return queries.newestId(queue, channels);
+    }
+
+    @Override
     public CompletableFuture<Boolean> purgeSome(
-            Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+            Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels, long newestId) {
         return longTransactions.submit(() -> {
             PurgeStep step = queue.isFifo()
-                    ? fifoDeliveries.purgeSome(queue, consumerGroups, channels, clocks.now(queue.account()))
-                    : deliveries.purgeSome(queue, consumerGroups, channels);
+                    ? fifoDeliveries.purgeSome(queue, consumerGroups, channels, newestId, clocks.now(queue.account()))
+                    : deliveries.purgeSome(queue, consumerGroups, channels, newestId);
             for (ConsumerGroup group : consumerGroups) {
                 List<Long> ids = step.ids().get(group.id());
                 if (ids != null) {

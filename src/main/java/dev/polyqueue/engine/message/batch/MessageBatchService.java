@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -16,6 +17,7 @@ import dev.polyqueue.engine.message.store.JointWrite;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.transaction.Batch;
@@ -46,8 +48,10 @@ class MessageBatchService {
     private final FifoMessageProcessor fifo;
     private final ActiveConsumerGroupRepository active;
     private final ClockRegistry clocks;
+    private final ClockGuard clockGuard;
     private final MemoryBudget memory;
     private final DiskSpace disk;
+    private final Distribution distribution;
     private final LockTimeout lockTimeout;
     private final CommitOrder commitOrder;
     private final TakeBackRegistry owed;
@@ -57,8 +61,10 @@ class MessageBatchService {
             FifoMessageProcessor fifo,
             ActiveConsumerGroupRepository active,
             ClockRegistry clocks,
+            ClockGuard clockGuard,
             MemoryBudget memory,
             DiskSpace disk,
+            Distribution distribution,
             LockTimeout lockTimeout,
             CommitOrder commitOrder,
             TakeBackRegistry owed) {
@@ -66,8 +72,10 @@ class MessageBatchService {
         this.fifo = fifo;
         this.active = active;
         this.clocks = clocks;
+        this.clockGuard = clockGuard;
         this.memory = memory;
         this.disk = disk;
+        this.distribution = distribution;
         this.lockTimeout = lockTimeout;
         this.commitOrder = commitOrder;
         this.owed = owed;
@@ -203,6 +211,10 @@ class MessageBatchService {
         }
         if (wanted.isEmpty()) {
             return;
+        }
+        if (!distribution.citus()) { // a worker has no saved clocks
+            clockGuard.hold(account -> wanted.stream()
+                    .anyMatch(job -> job.requiredRequest().queue().account().equals(account)));
         }
         Times times = clocks.times();
         try (Reservation readable = memory.reserveForClaims()) {

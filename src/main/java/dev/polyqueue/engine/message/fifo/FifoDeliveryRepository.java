@@ -182,7 +182,7 @@ public class FifoDeliveryRepository {
               CROSS JOIN LATERAL (
                 SELECT ctid AS row_id FROM fifo_delivery
                 WHERE queue_id = :queueId AND consumer_group_id = purged.consumer_group_id
-                  AND message_group = purged.message_group
+                  AND message_group = purged.message_group AND id <= :newestId
                 ORDER BY sequence LIMIT :limit) AS next
               LIMIT :limit))
             RETURNING consumer_group_id, id
@@ -196,7 +196,7 @@ public class FifoDeliveryRepository {
               CROSS JOIN LATERAL (
                 SELECT ctid AS row_id FROM fifo_deduplication
                 WHERE queue_id = :queueId AND consumer_group_id = purged.consumer_group_id
-                  AND scope = purged.message_group
+                  AND scope = purged.message_group AND id <= :newestId
                 ORDER BY deduplication LIMIT :limit) AS next
               LIMIT :limit))
             """);
@@ -458,7 +458,8 @@ public class FifoDeliveryRepository {
      * Deletes some messages of the given channels from the given consumer groups. Like the purge of a whole queue, it
      * also forgets their deduplication IDs.
      */
-    public PurgeStep purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels, long now) {
+    public PurgeStep purgeSome(
+            Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels, long newestId, long now) {
         List<MessageGroupKey> groups = consumerGroups.stream()
                 .flatMap(owner -> channels.stream().map(channel -> MessageGroupKey.of(queue, owner, channel.name())))
                 .distinct()
@@ -468,6 +469,7 @@ public class FifoDeliveryRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
                 .param("messageGroup", texts(groups, MessageGroupKey::name))
+                .param("newestId", newestId)
                 .param("limit", MAX_PURGED_PER_STEP);
         Map<Integer, List<Long>> ids = new HashMap<>();
         purge.apply(PURGE).query(row -> {

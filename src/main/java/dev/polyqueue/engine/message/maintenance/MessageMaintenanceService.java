@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Che
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.LockedMessageGroup;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Move;
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.transaction.CommitOrder;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ public class MessageMaintenanceService {
     private final ShardRunner shardRunner;
     private final TransactionRunner transactions;
     private final ClockRegistry clocks;
+    private final ClockGuard clockGuard;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
@@ -63,6 +66,7 @@ public class MessageMaintenanceService {
             ShardRunner shardRunner,
             TransactionRunner transactions,
             ClockRegistry clocks,
+            ClockGuard clockGuard,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.repository = repository;
@@ -70,6 +74,7 @@ public class MessageMaintenanceService {
         this.shardRunner = shardRunner;
         this.transactions = transactions;
         this.clocks = clocks;
+        this.clockGuard = clockGuard;
         this.commitOrder = commitOrder;
         this.observer = observer;
     }
@@ -83,9 +88,22 @@ public class MessageMaintenanceService {
     /** Removes messages whose retention period is over, except in accounts whose clock a test is changing. */
     public int removeExpired() {
         // The time is read before the settings, so a retention period that was raised by then is respected.
-        return clocks.withStableClocks((times, accounts) -> sum(remove(
-                        consumerGroups(false, accounts), shard -> report(repository.deleteExpired(shard, times))))
-                + sum(remove(consumerGroups(true, accounts), shard -> report(deleteExpiredFifo(shard, times)))));
+        return clocks.withStableClocks(
+                (times, accounts) -> expire(consumerGroups(false, accounts), times, repository::deleteExpired)
+                        + expire(consumerGroups(true, accounts), times, this::deleteExpiredFifo));
+    }
+
+    private int expire(
+            List<MaintainedConsumerGroup> consumerGroups,
+            Times times,
+            BiFunction<Shard<MaintainedConsumerGroup>, Times, List<Expired>> delete) {
+        return sum(remove(consumerGroups, shard -> {
+            clockGuard.hold(account ->
+                    shard.rows().stream().anyMatch(group -> group.account().equals(account)));
+            boolean setBack =
+                    times.own().keySet().stream().anyMatch(account -> clocks.now(account) < times.of(account));
+            return setBack ? 0 : report(delete.apply(shard, times));
+        }));
     }
 
     private List<Expired> deleteExpiredFifo(Shard<MaintainedConsumerGroup> shard, Times times) {

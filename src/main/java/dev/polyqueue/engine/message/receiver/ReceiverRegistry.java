@@ -320,6 +320,11 @@ public final class ReceiverRegistry implements QueueListener {
         }
     }
 
+    /** Whether {@link #whilePaused} is running for an account. */
+    public boolean isPaused(String account) {
+        return paused.containsKey(account);
+    }
+
     private void resume(String account) {
         if (paused.computeIfPresent(account, (key, callers) -> callers > 1 ? callers - 1 : null) == null) {
             ofAccount(account).forEach(list -> list.wake(0));

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.message.store.VisibilityWindow;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.sql.ResultSet;
@@ -90,6 +91,26 @@ class MessageQueryRepository {
             WHERE next.channel > :after AND (:channel::text IS NULL OR next.channel = :channel)
             ORDER BY next.channel LIMIT :limit
             """);
+
+    private static final String NEWEST_ID = """
+            SELECT max(newest.id) AS id
+            FROM unnest(:consumerGroupId::int4[]) AS consumer_group(id), unnest(:bucket::int4[]) AS wanted(bucket),
+                 LATERAL (SELECT max(id) AS id FROM delivery
+                          WHERE queue_id = :queueId AND consumer_group_id = consumer_group.id
+                            AND bucket = wanted.bucket) AS newest
+            """;
+
+    /** A deduplication ID outlives its message. */
+    private static final String NEWEST_FIFO_ID = """
+            SELECT max(greatest(message.id, remembered.id)) AS id
+            FROM unnest(:consumerGroupId::int4[]) AS consumer_group(id), unnest(:messageGroup::text[]) AS wanted(name),
+                 LATERAL (SELECT max(id) AS id FROM fifo_delivery
+                          WHERE queue_id = :queueId AND consumer_group_id = consumer_group.id
+                            AND message_group = wanted.name) AS message,
+                 LATERAL (SELECT max(id) AS id FROM fifo_deduplication
+                          WHERE queue_id = :queueId AND consumer_group_id = consumer_group.id
+                            AND scope = wanted.name) AS remembered
+            """;
 
     /** Like {@link #CHANNELS}. A channel has an unexpired message if its last one has not expired. */
     private static final String FIFO_CHANNELS = """
@@ -322,6 +343,17 @@ class MessageQueryRepository {
                 .param("sentAfter", sentAfter)
                 .query((row, n) -> row.getString("channel"))
                 .list();
+    }
+
+    /** See {@link MessageQueryService#newestId}. */
+    long newestId(Queue queue, List<Channel> channels) {
+        StatementSpec select = queue.isFifo()
+                ? jdbc.sql(NEWEST_FIFO_ID).param("messageGroup", texts(channels, Channel::name))
+                : jdbc.sql(NEWEST_ID).param("bucket", ints(channels, Channel::bucket));
+        return select.param("queueId", queue.id())
+                .param("consumerGroupId", ints(queue.allConsumerGroups(), ConsumerGroup::id))
+                .query((row, n) -> row.getLong("id"))
+                .single();
     }
 
     /**

@@ -120,6 +120,15 @@ public class MessageQueryService {
         return transactions.call(() -> repository.channels(queue, consumerGroup.id(), only, after, limit, sentAfter));
     }
 
+    /**
+     * Returns an ID that no stored message of the given channels exceeds. It is read rather than generated, because
+     * another server's IDs can be slightly ahead.
+     */
+    @Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public long newestId(Queue queue, List<Channel> channels) {
+        return repository.newestId(queue, channels);
+    }
+
     /** May wait for the writer, which could in turn be waiting for the connection that a transaction holds. */
     private void moveDueDeadLetters(List<Queue> queues) {
         Assert.state(

@@ -367,12 +367,14 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
     }
 
     /**
-     * Deletes the messages of the given channels from the given consumer groups, in steps. It may also delete messages
-     * that are sent before it returns. If it fails, the earlier steps stay committed and no further step begins.
+     * Deletes the messages that the given channels have now from the given consumer groups, in steps. If it fails, the
+     * earlier steps stay committed and no further step begins.
      */
     public void purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        long newestId = store.newestId(queue, channels); // before anything that can wait for a lock
+        Futures.await(moveDueDeadLetters(queue)); // they no longer belong to their consumer groups
         Deadline deadline = Deadline.after(Futures.MAX_WAIT);
-        while (Futures.await(store.purgeSome(queue, consumerGroups, channels))) {
+        while (Futures.await(store.purgeSome(queue, consumerGroups, channels, newestId))) {
             if (deadline.hasPassed()) {
                 throw StoreUnavailableException.timedOut();
             }

@@ -277,7 +277,7 @@ public class DeliveryRepository {
                    unnest(:bucket::int4[], :channel::text[]) AS wanted(bucket, name),
                    LATERAL (SELECT ctid AS row_id FROM delivery
                             WHERE ${inPartition(queue_id)} AND consumer_group_id = consumer_group.id
-                              AND bucket = wanted.bucket AND channel = wanted.name
+                              AND bucket = wanted.bucket AND channel = wanted.name AND id <= :newestId
                             LIMIT :limit) AS next
               LIMIT :limit),
             purged AS (
@@ -537,13 +537,14 @@ public class DeliveryRepository {
     }
 
     /** Deletes some deliveries of the given channels from the given consumer groups. */
-    public PurgeStep purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+    public PurgeStep purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels, long newestId) {
         List<Channel> distinct = channels.stream().distinct().toList();
         return QueuePartition.of(queue.id(), List.of())
                 .sql(jdbc, PURGE_CHANNEL)
                 .param("consumerGroupId", ints(consumerGroups, ConsumerGroup::id))
                 .param("bucket", ints(distinct, Channel::bucket))
                 .param("channel", texts(distinct, Channel::name))
+                .param("newestId", newestId)
                 .param("limit", MAX_PURGED_PER_STEP)
                 .query((row, n) -> {
                     Integer[] groups =

@@ -43,11 +43,17 @@ public interface MessageStore {
     /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     CompletableFuture<?> awaitWrites(Queue queue);
 
+    /** See {@code MessageQueryService.newestId}. */
+    long newestId(Queue queue, List<Channel> channels);
+
     /**
      * Deletes some messages of the given channels from the given consumer groups, and reports them to the observer.
      * Completes with whether any may be left.
+     *
+     * @param newestId messages with a higher ID stay
      */
-    CompletableFuture<Boolean> purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
+    CompletableFuture<Boolean> purgeSome(
+            Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels, long newestId);
 
     /** See {@code MessageService.moveDueDeadLetters}. */
     CompletableFuture<Integer> moveDueDeadLetters(Queue queue);

@@ -1,0 +1,13 @@
+package dev.polyqueue.engine.time;
+
+import java.util.function.Predicate;
+
+/** Keeps a server from expiring anything by a moved clock that another server has reset. */
+public interface ClockGuard {
+
+    /**
+     * Updates the matching accounts' clocks if another server has changed them, and keeps all servers from setting them
+     * back until the caller's transaction ends. Read the time afterwards. It runs no statement for real-time clocks.
+     */
+    void hold(Predicate<String> accounts);
+}
