@@ -11,10 +11,12 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateConverter.QueueRoute;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
@@ -43,10 +45,10 @@ public interface ApiSection {
     FileEntry write(@Nullable String account, EngineServices engine);
 
     /**
-     * Notes what this API has attached to declared objects without being declared itself. Runs after all sections have
-     * been applied, even if no file has this one.
+     * Removes the triggers and subscriptions that the files once declared and no longer do. Runs after all sections
+     * have been applied, even if no file has this one.
      */
-    default void noteUndeclared(EngineServices engine, Reconciler reconciler) {}
+    default void removeDropped(EngineServices engine, Reconciler reconciler) {}
 
     /** The declarations for one API in all queue files. */
     interface Declarations {
@@ -61,11 +63,14 @@ public interface ApiSection {
             return this;
         }
 
+        /** Everything that is declared, including triggers, subscriptions and consumer groups. */
+        Stream<Declared> objects();
+
         /** Checks the declarations against the existing objects, without changing anything. */
-        void check(EngineServices engine, Problems problems);
+        void check(EngineServices engine, FileChanges changes, Problems problems);
 
         /** The visibility timeout that a queue will have; empty unless it is declared here. Only SQS tells. */
-        default Optional<Duration> visibilityTimeout(EngineServices engine, QueueKey queue) {
+        default Optional<Duration> visibilityTimeout(EngineServices engine, FileChanges changes, QueueKey queue) {
             return Optional.empty();
         }
 
@@ -90,23 +95,23 @@ public interface ApiSection {
         default void checkFunctions(EngineServices engine, Predicate<FunctionKey> declared, Problems problems) {}
 
         /** Runs all checks for all sections that are applied together. */
-        static void checkAll(List<Declarations> all, EngineServices engine, Problems problems) {
+        static void checkAll(List<Declarations> all, EngineServices engine, FileChanges changes, Problems problems) {
             Function<QueueKey, Optional<Duration>> visibilityTimeouts = key -> all.stream()
-                    .flatMap(each -> each.visibilityTimeout(engine, key).stream())
+                    .flatMap(each -> each.visibilityTimeout(engine, changes, key).stream())
                     .findFirst()
                     .or(() -> engine.queues()
                             .find(key)
                             .map(queue -> queue.settings().visibilityTimeout()));
             for (Declarations each : all) {
-                each.check(engine, problems);
+                each.check(engine, changes, problems);
                 each.checkQueues(engine, visibilityTimeouts, problems);
                 each.checkFunctions(engine, key -> all.stream().anyMatch(other -> other.declares(key)), problems);
             }
         }
 
         /**
-         * Creates the missing objects and changes those that differ from their declarations. Never deletes anything.
-         * Another server may apply the same file concurrently.
+         * Creates the missing objects, and applies the files' changes to the others. Clients and other servers may
+         * change the same objects concurrently.
          *
          * @param problems receives mistakes that show only now. During startup, any of them stops the server
          */
@@ -128,7 +133,15 @@ public interface ApiSection {
         String title();
 
         /** Equal for two declarations of the same object. Unlike the title, it tells accounts and regions apart. */
-        Object key();
+        DeclarationId id();
+
+        /** The declared values by key, in a form that {@link DeclaredValues#digest} accepts. */
+        Map<String, ?> values();
+
+        /** The file that has a key's value. */
+        default String fileOf(String key) {
+            return location().file();
+        }
     }
 
     /**

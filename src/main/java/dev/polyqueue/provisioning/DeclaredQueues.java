@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -129,15 +130,20 @@ public final class DeclaredQueues {
         if (given.isEmpty()) {
             return;
         }
+        leaseFiles = apply(given, FileApplier::applyAll);
+        serverResources = newCache();
+    }
+
+    /** Reads and applies files besides the server's own, and returns their content. */
+    List<Value> apply(List<QueueFile> given, Consumer<FileApplier> how) {
         Problems problems = new Problems();
         List<Value> contents =
                 given.stream().flatMap(file -> file.read(problems).stream()).toList();
         Contents declared = read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
-        String names = given.stream().map(QueueFile::name).collect(Collectors.joining(", "));
-        problems.throwIfAny(QueueFiles.SETTING, names);
-        QueueFiles.apply(apis, declared, names, engine());
-        leaseFiles = contents;
-        serverResources = newCache();
+        List<String> names = given.stream().map(QueueFile::name).toList();
+        problems.throwIfAny(QueueFiles.SETTING, String.join(", ", names));
+        how.accept(new FileApplier(apis, names, declared, engine()));
+        return contents;
     }
 
     /** Forgets the files of {@link #applyLeaseFiles}, so that their queues are not created again. */
@@ -197,9 +203,9 @@ public final class DeclaredQueues {
     public void apply(List<Declarations> declared) {
         EngineServices engine = engine();
         Problems problems = new Problems();
-        Declarations.checkAll(declared, engine, problems);
+        Declarations.checkAll(declared, engine, FileChanges.UNRECORDED, problems);
         throwIfAny(problems);
-        apply(declared, new Reconciler(log::debug, log::warn));
+        apply(declared, new Reconciler(FileChanges.UNRECORDED, log::debug, log::warn));
     }
 
     /**

@@ -3,15 +3,10 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.platform.http.BeforeWebServer;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.provisioning.ApiSection.Declarations;
-import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
-import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -25,7 +20,6 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     /** The bean that applies the files. Exists only if there are any. */
     static final String BEAN = "queueFiles";
 
-    private static final Logger log = LoggerFactory.getLogger("polyqueue");
     static final String SETTING = "polyqueue.queues";
 
     private final List<ApiSection> apis;
@@ -59,35 +53,13 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         context.registerBean(DeclaredQueues.class, () -> queues);
         context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
         if (!files.isEmpty()) {
-            String names = String.join(", ", files);
             Contents declared = queues.read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
-            problems.throwIfAny(SETTING, names);
+            problems.throwIfAny(SETTING, String.join(", ", files));
             context.registerBean(
                     BEAN,
                     BeforeWebServer.class,
-                    () -> new BeforeWebServer(() -> apply(apis, declared, names, queues.engine())));
+                    () -> new BeforeWebServer(
+                            () -> new FileApplier(apis, files, declared, queues.engine()).applyChanges()));
         }
-    }
-
-    /**
-     * @throws dev.polyqueue.platform.settings.InvalidSettingException if the declarations conflict with what exists on
-     *     the server
-     */
-    static void apply(List<ApiSection> apis, Contents contents, String files, EngineServices engine) {
-        List<Declarations> declared = contents.declarations();
-        Problems problems = new Problems();
-        Declarations.checkAll(declared, engine, problems);
-        problems.throwIfAny(SETTING, files);
-
-        Reconciler reconciler = new Reconciler(log::info, log::warn);
-        declared.forEach(each -> each.apply(engine, reconciler, problems));
-        problems.throwIfAny(SETTING, files);
-        for (Converted template : contents.templates()) {
-            log.info("{}", template.summary());
-            template.warnings().forEach(warning -> log.warn("{}", warning));
-        }
-        apis.forEach(api -> api.noteUndeclared(engine, reconciler));
-        reconciler.warnOfUndeclared(log);
-        log.info("{}", reconciler.summary(files));
     }
 }

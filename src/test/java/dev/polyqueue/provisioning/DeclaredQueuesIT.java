@@ -152,8 +152,8 @@ class DeclaredQueuesIT {
     }
 
     @Test
-    void startupChangesOnlySettingsThatDifferFromTheQueueFile(CapturedOutput output) throws Exception {
-        Path first = QueueFileFixture.file(folder, "first.yaml", DocumentedExamples.yaml());
+    void startupAppliesOnlyTheChangesToTheQueueFile(CapturedOutput output) throws Exception {
+        Path first = QueueFileFixture.file(folder, "queues.yaml", DocumentedExamples.yaml());
         try (TestServer server = start(first);
                 SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
                 QueueAdminClient admin = Clients.admin(server.url())) {
@@ -173,7 +173,7 @@ class DeclaredQueuesIT {
         }
         Path second = QueueFileFixture.file(
                 folder,
-                "second.yaml",
+                "queues.yaml",
                 DocumentedExamples.yaml()
                         .replace("retentionInSeconds: 3600", "retentionInSeconds: 7200")
                         .replace("deadLetterQueueDeliveryCount: 2", "deadLetterQueueDeliveryCount: 3")
@@ -188,19 +188,21 @@ class DeclaredQueuesIT {
                 QueueAdminClient admin = Clients.admin(server.url())) {
             String orders = server.url() + "/000000000000/orders";
             assertThat(SdkClients.attributes(sqs, orders))
-                    .containsEntry(QueueAttributeName.VISIBILITY_TIMEOUT, "60")
+                    .containsEntry(QueueAttributeName.VISIBILITY_TIMEOUT, "7")
                     .containsEntry(QueueAttributeName.DELAY_SECONDS, "3");
             assertThat(sqs.listQueueTags(queue -> queue.queueUrl(orders)).tags())
-                    .isEqualTo(Map.of("team", "shop", "own", "yes"));
+                    .isEqualTo(Map.of("team", "billing", "own", "yes"));
             assertThat(sqs.getQueueUrl(queue -> queue.queueName("by-hand")).queueUrl())
                     .endsWith("/by-hand");
-            assertThat(billing(admin).getVisibilityInSeconds()).isEqualTo(45);
+            assertThat(billing(admin).getVisibilityInSeconds()).isEqualTo(7);
             assertThat(billing(admin).getRetentionInSeconds()).isEqualTo(3600);
             assertThat(billing(admin).getCustomEncryptionKeyId()).isEqualTo("key");
         }
         assertThat(output)
-                .contains("Changed SQS queue orders: VisibilityTimeout 7 -> 60, tag team billing -> shop (" + second)
-                .contains("Changed OCI queue billing: visibilityInSeconds (" + second)
+                .contains(
+                        "SQS queue orders differs from its declaration: VisibilityTimeout is 7 instead of 60, tag team is"
+                                + " billing instead of shop.")
+                .contains("OCI queue billing differs from its declaration: visibilityInSeconds.")
                 .contains(
                         "OCI queue billing differs from its declaration: retentionInSeconds is 3600 and cannot be changed to 7200;")
                 .contains("Changed OCI consumer group large sums in billing: deadLetterQueueDeliveryCount (" + second)
@@ -210,10 +212,8 @@ class DeclaredQueuesIT {
                 .contains("Changed trigger from invoices to billing: FilterCriteria (" + second)
                 .contains("Changed MNS queue mails: PollingWaitSeconds (" + second)
                 .contains("Changed MNS subscription to-mails to news: FilterTag (" + second)
-                .contains(
-                        "MNS subscription to-web to news differs from its declaration: Endpoint is http://localhost:8080/news"
-                                + " and cannot be changed to http://localhost:9090/news;")
-                .contains("Applied " + second + ": 0 created, 9 changed, 8 unchanged");
+                .contains("Created MNS subscription to-web to news (" + second)
+                .contains("Applied " + second + ": 1 created, 7 changed, 9 unchanged");
     }
 
     @Test

@@ -71,11 +71,16 @@ final class QueueFileFixture {
                 .contains(text);
     }
 
-    /** Applies a file to a running server, with the same checks and log lines as a start. */
+    /** Applies a file to a running server, with the same checks and log lines as a start, but without a record. */
     static void apply(TestServer server, Path file) {
         DeclaredQueues queues = server.bean(DeclaredQueues.class);
         queues.applyLeaseFiles(Path.of(""), file.toString());
         queues.forgetLeaseFiles();
+    }
+
+    /** Does to a running server what a start with this setting does. */
+    static void restart(TestServer server, String setting) {
+        server.bean(DeclaredQueues.class).apply(QueueFile.allIn(Path.of(""), setting), FileApplier::applyChanges);
     }
 
     /** Writes a file into a folder. */

@@ -86,7 +86,7 @@ class StartsTogetherIT {
 
     private static Problems apply(TestServer node, CyclicBarrier together, List<String> made) throws Exception {
         Problems problems = new Problems();
-        Reconciler report = new Reconciler(made::add, made::add);
+        Reconciler report = new Reconciler(FileChanges.UNRECORDED, made::add, made::add);
         EngineServices parts = new EngineServices(
                 node.bean(QueueService.class),
                 node.bean(TopicService.class),
@@ -94,7 +94,7 @@ class StartsTogetherIT {
                 node.beans());
         parts.topics().list(new TopicListing(Provider.ALIBABA, "", "", "", null, 1)); // initializes JPA first
         List<Declarations> declared = declared(problems);
-        Declarations.checkAll(declared, parts, problems);
+        Declarations.checkAll(declared, parts, FileChanges.UNRECORDED, problems);
         for (Declarations part : declared) {
             together.await(1, TimeUnit.MINUTES);
             part.apply(parts, report, problems);

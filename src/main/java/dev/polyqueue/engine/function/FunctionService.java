@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -31,6 +33,9 @@ public class FunctionService {
     private final ChangeCounter changes;
     private final WakeupNotifier wakeupNotifier;
     private final ClockRegistry clocks;
+
+    /** While a thread is in {@link #asOneChange}, whether it has changed anything. */
+    private final ThreadLocal<@Nullable AtomicBoolean> unannounced = new ThreadLocal<>();
 
     FunctionService(
             FunctionRepository functions,
@@ -160,6 +165,37 @@ public class FunctionService {
         }));
     }
 
+    /**
+     * Runs many changes, and announces them only at the end, because each announcement reloads all functions and
+     * mappings. Each change still has its own transaction.
+     */
+    public void asOneChange(Runnable work) {
+        if (unannounced.get() != null) {
+            work.run();
+            return;
+        }
+        AtomicBoolean changed = new AtomicBoolean();
+        unannounced.set(changed);
+        try {
+            work.run();
+        } finally {
+            unannounced.remove();
+            if (changed.get()) {
+                announce();
+            }
+        }
+    }
+
+    private void announce() {
+        AtomicBoolean later = unannounced.get();
+        if (later != null) {
+            later.set(true);
+        } else {
+            wakeupNotifier.notifyQueuesChanged();
+            registry.refresh();
+        }
+    }
+
     /** Persists, because the repository would overwrite a function that another server has just created. */
     private RemoteFunction insert(FunctionKey key, FunctionDefinition definition, boolean attached) {
         FunctionEntity function = new FunctionEntity(key, definition, attached);
@@ -190,8 +226,7 @@ public class FunctionService {
             return result;
         });
         if (changed.isPresent()) {
-            wakeupNotifier.notifyQueuesChanged();
-            registry.refresh();
+            announce();
         }
         return changed;
     }

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 
 /** Remembers the saved clocks that this server uses, and follows when another server changes or resets one. */
-@Component
+@Service
 class SavedClockTracker implements ClockGuard {
 
     private final AccountClockRepository repository;

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.Attributes;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
@@ -60,6 +61,30 @@ public final class LockedTopic {
     /** Removes a subscription and its pending pushes, including confirmations. */
     public void unsubscribe(Subscription subscription) {
         if (entity.subscriptions().remove(subscription.name()) != null) {
+            save.run();
+        }
+    }
+
+    /**
+     * Makes many changes at once, which costs far less than one at a time.
+     *
+     * @param removed subscriptions to remove first, as by {@link #unsubscribe}
+     * @param drafts subscriptions to add. If the name is taken, that subscription gets the draft's definition instead
+     */
+    public void revise(Collection<Subscription> removed, Collection<Subscription.Draft> drafts) {
+        removed.forEach(subscription -> entity.subscriptions().remove(subscription.name()));
+        if (!removed.isEmpty()) {
+            save.run(); // otherwise Hibernate inserts first, while the names are still taken
+        }
+        for (Subscription.Draft draft : drafts) {
+            SubscriptionEntity stored = entity.subscriptions().get(draft.name());
+            if (stored == null) {
+                entity.subscriptions().put(draft.name(), new SubscriptionEntity(entity, draft, now));
+            } else {
+                stored.define(draft.definition(), now);
+            }
+        }
+        if (!drafts.isEmpty()) {
             save.run();
         }
     }

@@ -22,6 +22,10 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.DeclaredValues;
+import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
@@ -47,11 +51,12 @@ record DeclaredQueue(
         @Nullable QueueType type,
         @Nullable DlqPolicy policy,
         @Nullable Map<String, String> tags,
+        Map<String, Value> values,
         Map<String, UnaryOperator<QueueDefinition>> changesByKey)
         implements Declared {
 
     static final String TAGS = "tags";
-    static final String DISABLE_POLICY = "set DlqPolicy: {Enabled: false} in the file";
+    private static final String RETENTION = "MessageRetentionPeriod";
     private static final List<String> KEYS = Stream.of(
                     SectionReader.OWN_KEYS,
                     XmlBinder.elementNames(QueueAttributes.class),
@@ -114,6 +119,7 @@ record DeclaredQueue(
                         type,
                         policy,
                         tags,
+                        DeclaredValues.of(section, changesByKey.keySet()),
                         changesByKey);
     }
 
@@ -131,6 +137,11 @@ record DeclaredQueue(
         return "MNS queue " + key.name();
     }
 
+    @Override
+    public DeclarationId id() {
+        return DeclarationId.of("mns-queue", key.account(), key.region(), key.name());
+    }
+
     /** @param exists tells whether a queue exists once the declarations are applied */
     void checkPolicy(Predicate<QueueKey> exists, Problems problems) {
         if (policy != null) {
@@ -144,22 +155,36 @@ record DeclaredQueue(
     }
 
     QueueDefinition applyTo(QueueDefinition before) {
-        return SectionReader.applyAll(changesByKey, before);
+        return Change.applyAll(changesByKey, before);
     }
 
-    void apply(QueueService queues, Reconciler reconciler) {
+    /** For each edited key, how it changes a queue. */
+    Map<String, UnaryOperator<QueueDefinition>> changesFor(Edits edits) {
+        return edits.select(changesByKey, DeclaredQueue::reset);
+    }
+
+    private static UnaryOperator<QueueDefinition> reset(String key) {
+        return switch (key) {
+            case DlqPolicy.NAME -> DlqPolicy.OFF::applyTo;
+            case TAGS -> queue -> queue.withTags(Map.of());
+            default -> DeclaredValues.only(key, QueueAttributes.of(QueueAttributes.NONE.definition()))::applyTo;
+        };
+    }
+
+    void apply(EngineServices engine, Reconciler reconciler) {
+        QueueService queues = engine.queues();
         QueueType newType = Objects.requireNonNullElse(type, QueueType.NORMAL);
         Queue queue = reconciler.reconcile(
                 this,
                 () -> queues.find(key),
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
-                present -> Change.of(present.definition(), changesByKey, () -> queues.change(key, this::applyTo)),
+                (present, edits) -> Change.of(
+                        present.definition(),
+                        changesFor(edits.keepingMessages(RETENTION, present, definition(), engine)),
+                        change -> queues.change(key, change)),
                 MnsErrors::unavailable);
-        if (policy == null && DlqPolicy.of(queue).enabled()) {
-            reconciler.noteUndeclared(this, "a dead-letter policy", DISABLE_POLICY);
-        }
         if (type != null && type != QueueType.of(queue)) {
-            reconciler.warnUnchangeable(
+            reconciler.warnOfDifference(
                     location,
                     this,
                     "QueueType is " + QueueType.of(queue).text() + " and cannot be changed to " + type.text()

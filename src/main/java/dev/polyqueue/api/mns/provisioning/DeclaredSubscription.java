@@ -4,28 +4,32 @@ import dev.polyqueue.api.mns.Names;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
+import dev.polyqueue.api.mns.subscription.NotifyStrategy;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
 import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
 import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
-import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.DeclaredValues;
+import dev.polyqueue.provisioning.Difference;
+import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
+import dev.polyqueue.provisioning.SubscriptionReconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,8 +49,16 @@ record DeclaredSubscription(
         Location policyLocation,
         TopicKey topic,
         Subscription.Draft draft,
+        Map<String, Value> values,
         Map<String, UnaryOperator<Subscription.Definition>> changesByKey)
-        implements Declared {
+        implements SubscriptionReconciler.Subscriber {
+
+    static final SubscriptionReconciler RECONCILER = new SubscriptionReconciler(
+            Provider.ALIBABA,
+            "mns-topic",
+            Subscription::name,
+            (topic, subscription) -> title(topic, subscription.name()),
+            MnsErrors::noTopic);
 
     static final String ENDPOINT = "Endpoint";
     static final String FORMAT = "NotifyContentFormat";
@@ -56,6 +68,7 @@ record DeclaredSubscription(
                     List.of(SectionReader.NAME), XmlBinder.elementNames(SubscribeRequest.class), List.of(POLICY))
             .flatMap(List::stream)
             .toList();
+    private static final SubscriptionAttributes DEFAULTS = new SubscriptionAttributes(NotifyStrategy.BACKOFF_RETRY, "");
     /** A placeholder for the required endpoint, so that the other keys can be checked one at a time. */
     private static final Map<String, String> ANY_ENDPOINT = Map.of(ENDPOINT, "mail:directmail:x");
 
@@ -98,6 +111,7 @@ record DeclaredSubscription(
                         section.location(POLICY),
                         topic,
                         reader.read().toDraft(name).withDeadLetterQueue(policy == null ? null : policy.queue()),
+                        DeclaredValues.of(section, changesByKey.keySet()),
                         changesByKey);
     }
 
@@ -149,50 +163,66 @@ record DeclaredSubscription(
     }
 
     @Override
-    public Object key() {
-        return List.of(topic, draft.name());
+    public String name() {
+        return draft.name();
+    }
+
+    @Override
+    public DeclarationId id() {
+        return RECONCILER.id(topic).child(name());
     }
 
     @Override
     public String title() {
-        return "MNS subscription " + draft.name() + " to " + topic.name();
+        return title(topic, name());
     }
 
-    /**
-     * Creates the subscription or changes it to match. Warns if the endpoint or format differs, which cannot be
-     * changed.
-     */
-    void apply(TopicService topics, Reconciler reconciler) {
-        Subscription present = reconciler.reconcile(
-                this,
-                () -> in(topics.find(topic).orElseThrow(MnsErrors::noTopic)),
-                () -> topics.subscribe(topic, draft).flatMap(this::in),
-                existing -> Change.of(
-                        existing.definition(),
-                        changesByKey,
-                        () -> topics.changeSubscription(
-                                        topic, draft.name(), before -> SectionReader.applyAll(changesByKey, before))
-                                .flatMap(this::in)),
-                MnsErrors::unavailable);
-        if (present.definition().tag() != null && !changesByKey.containsKey("FilterTag")) {
-            reconciler.noteUndeclared(this, "a filter", "set FilterTag: \"\" in the file");
-        }
-        if (present.definition().deadLetterQueue() != null && !changesByKey.containsKey(POLICY)) {
-            reconciler.noteUndeclared(this, "a dead-letter policy", DeclaredQueue.DISABLE_POLICY);
-        }
+    private static String title(TopicKey topic, String name) {
+        return "MNS subscription " + name + " to " + topic.name();
+    }
+
+    @Override
+    public Subscription.Draft draft(TopicDefinition definition) {
+        return draft;
+    }
+
+    /** An endpoint cannot be changed, so a subscription that the file has moved is created anew. */
+    @Override
+    public boolean replaces(Subscription existing, Edits edits) {
+        return edits.changedInOwnFile(ENDPOINT) && !isSame(existing.endpoint(), draft.endpoint());
+    }
+
+    @Override
+    public Subscription.Definition applyTo(Subscription existing, TopicDefinition definition, Edits edits) {
+        return Change.applyAll(changesFor(edits), existing.definition());
+    }
+
+    @Override
+    public List<Difference> differences(Subscription existing, TopicDefinition definition, Edits edits) {
+        return Change.differences(existing.definition(), changesFor(edits));
+    }
+
+    private Map<String, UnaryOperator<Subscription.Definition>> changesFor(Edits edits) {
+        return edits.select(changesByKey, DeclaredSubscription::reset);
+    }
+
+    private static UnaryOperator<Subscription.Definition> reset(String key) {
+        return key.equals(POLICY)
+                ? new SubscriptionDlqPolicy(null)::applyTo
+                : DeclaredValues.only(key, DEFAULTS)::applyTo;
+    }
+
+    /** Warns if the endpoint or format differs, which cannot be changed. */
+    void warnOfUnchangeable(Subscription present, Reconciler reconciler) {
         if (!isSame(present.endpoint(), draft.endpoint())) {
             String change = present.endpoint().address() + " and cannot be changed to "
                     + draft.endpoint().address();
-            reconciler.warnUnchangeable(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
+            reconciler.warnOfDifference(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
         }
         if (changesByKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();
-            reconciler.warnUnchangeable(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
+            reconciler.warnOfDifference(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
         }
-    }
-
-    private Optional<Subscription> in(Topic present) {
-        return present.subscription(draft.name());
     }
 
     /** Compares queues by name only, because the region and account in their endpoints are ignored. */

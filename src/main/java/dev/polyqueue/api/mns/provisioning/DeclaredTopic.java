@@ -9,6 +9,8 @@ import dev.polyqueue.api.mns.topic.TopicAttributes;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
@@ -18,6 +20,9 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.DeclaredValues;
+import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
@@ -35,6 +40,7 @@ record DeclaredTopic(
         Location location,
         TopicKey key,
         TopicAttributes attributes,
+        Map<String, Value> values,
         Map<String, UnaryOperator<TopicDefinition>> changesByKey,
         List<DeclaredSubscription> subscriptions)
         implements Declared {
@@ -66,7 +72,13 @@ record DeclaredTopic(
         List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
         return problems.count() > before || name == null || account == null
                 ? null
-                : new DeclaredTopic(section.location(), key, reader.read(), changesByKey, declared);
+                : new DeclaredTopic(
+                        section.location(),
+                        key,
+                        reader.read(),
+                        DeclaredValues.of(section, changesByKey.keySet()),
+                        changesByKey,
+                        declared);
     }
 
     @Override
@@ -74,21 +86,40 @@ record DeclaredTopic(
         return "MNS topic " + key.name();
     }
 
+    @Override
+    public DeclarationId id() {
+        return DeclaredSubscription.RECONCILER.id(key);
+    }
+
     /** The definition of a new topic. */
     TopicDefinition definition() {
-        return SectionReader.applyAll(changesByKey, attributes.definition());
+        return Change.applyAll(changesByKey, attributes.definition());
+    }
+
+    /** For each edited key, how it changes a topic. */
+    Map<String, UnaryOperator<TopicDefinition>> changesFor(Edits edits) {
+        return edits.select(changesByKey, DeclaredTopic::reset);
+    }
+
+    private static UnaryOperator<TopicDefinition> reset(String key) {
+        return key.equals(TAGS)
+                ? topic -> topic.withTags(Map.of())
+                : DeclaredValues.only(key, TopicAttributes.of(TopicAttributes.NONE.definition()))::applyTo;
     }
 
     void apply(TopicService topics, Reconciler reconciler) {
-        reconciler.reconcile(
+        Topic topic = reconciler.reconcile(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition()),
-                present -> Change.of(
-                        present.definition(),
-                        changesByKey,
-                        () -> topics.change(key, before -> SectionReader.applyAll(changesByKey, before))),
+                (present, edits) ->
+                        Change.of(present.definition(), changesFor(edits), change -> topics.change(key, change)),
                 MnsErrors::unavailable);
-        subscriptions.forEach(subscription -> subscription.apply(topics, reconciler));
+        Map<String, Subscription> applied = DeclaredSubscription.RECONCILER.byName(
+                DeclaredSubscription.RECONCILER.apply(topics, topic, subscriptions, reconciler));
+        for (DeclaredSubscription declared : subscriptions) {
+            Stream.ofNullable(applied.get(declared.name()))
+                    .forEach(present -> declared.warnOfUnchangeable(present, reconciler));
+        }
     }
 }

@@ -16,9 +16,12 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.FileChanges;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
@@ -28,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -89,12 +93,25 @@ public final class MnsSection implements ApiSection {
         return declarations;
     }
 
+    @Override
+    public void removeDropped(EngineServices engine, Reconciler reconciler) {
+        DeclaredSubscription.RECONCILER.removeDropped(engine.topics(), reconciler);
+    }
+
     /** The declared queues and topics. */
     private record MnsDeclarations(Map<QueueKey, DeclaredQueue> queues, Map<TopicKey, DeclaredTopic> topics)
             implements Declarations {
 
         @Override
-        public void check(EngineServices engine, Problems problems) {
+        public Stream<Declared> objects() {
+            return Stream.concat(
+                    queues.values().stream(),
+                    topics.values().stream()
+                            .flatMap(topic -> Stream.concat(Stream.of(topic), topic.subscriptions().stream())));
+        }
+
+        @Override
+        public void check(EngineServices engine, FileChanges changes, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
                 queue.checkPolicy(
                         key -> queues.containsKey(key)
@@ -102,8 +119,8 @@ public final class MnsSection implements ApiSection {
                         problems);
             }
             checkSizes(
-                    key -> engine.queues().find(key).map(Queue::definition),
-                    key -> engine.topics().find(key).map(Topic::definition),
+                    key -> engine.queues().find(key).map(queue -> edited(queue, changes)),
+                    key -> engine.topics().find(key).map(topic -> edited(topic, changes)),
                     problems);
             topics.values().stream()
                     .flatMap(topic -> topic.subscriptions().stream())
@@ -111,6 +128,18 @@ public final class MnsSection implements ApiSection {
                             key -> queues.containsKey(key)
                                     || engine.queues().find(key).isPresent(),
                             problems));
+        }
+
+        private QueueDefinition edited(Queue present, FileChanges changes) {
+            DeclaredQueue queue = queues.get(present.key());
+            return queue == null
+                    ? present.definition()
+                    : Change.applyAll(queue.changesFor(changes.editsOf(queue)), present.definition());
+        }
+
+        private TopicDefinition edited(Topic present, FileChanges changes) {
+            DeclaredTopic topic = Objects.requireNonNull(topics.get(present.key()));
+            return Change.applyAll(topic.changesFor(changes.editsOf(topic)), present.definition());
         }
 
         /**
@@ -154,7 +183,7 @@ public final class MnsSection implements ApiSection {
         @Override
         public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
-                problems.check(queue.location(), MnsException.class, () -> queue.apply(engine.queues(), reconciler));
+                problems.check(queue.location(), MnsException.class, () -> queue.apply(engine, reconciler));
             }
             for (DeclaredTopic topic : topics.values()) {
                 problems.check(topic.location(), MnsException.class, () -> topic.apply(engine.topics(), reconciler));

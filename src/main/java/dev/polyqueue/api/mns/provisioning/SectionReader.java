@@ -40,15 +40,6 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
                 XmlBinder.elementNames(type), MnsException.class, key -> change.apply(read(List.of(key), required)));
     }
 
-    /** Applies all changes from {@link #readEach} to a definition. */
-    static <D> D applyAll(Map<String, UnaryOperator<D>> changesByKey, D definition) {
-        D changed = definition;
-        for (UnaryOperator<D> change : changesByKey.values()) {
-            changed = change.apply(changed);
-        }
-        return changed;
-    }
-
     /** Reads all keys as one request. */
     R read() {
         return read(XmlBinder.elementNames(type), Map.of());

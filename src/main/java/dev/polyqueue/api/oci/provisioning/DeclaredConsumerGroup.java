@@ -1,10 +1,17 @@
 package dev.polyqueue.api.oci.provisioning;
 
+import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
+import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
+import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import java.util.List;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.DeclaredValues;
+import dev.polyqueue.provisioning.Edits;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -13,23 +20,39 @@ import java.util.function.UnaryOperator;
  * ignoring case.
  *
  * @param queue display name of the queue
- * @param details without the OCID of the queue, which is not known yet
+ * @param details in a file, with the OCID that its queue's declaration derives
  * @param changesByKey for each key in the file, how it changes a consumer group
  */
 record DeclaredConsumerGroup(
         Location location,
         String queue,
         CreateConsumerGroupDetails details,
+        Map<String, Value> values,
         Map<String, UnaryOperator<ConsumerGroupDefinition>> changesByKey)
         implements Declared {
+
+    /** The update that restores every default. A count of -1 lets the queue's apply. */
+    private static final UpdateConsumerGroupDetails DEFAULTS =
+            new UpdateConsumerGroupDetails(null, "", true, -1, Map.of(), DefinedTags.NONE);
+
+    DeclaredConsumerGroup in(Ocid declaredQueue) {
+        return new DeclaredConsumerGroup(
+                location, queue, details.forQueue(declaredQueue.toString()), values, changesByKey);
+    }
+
+    /** For each edited key, how it changes a consumer group. */
+    Map<String, UnaryOperator<ConsumerGroupDefinition>> changesFor(Edits edits) {
+        return edits.select(changesByKey, key -> DeclaredValues.only(key, DEFAULTS)::applyTo);
+    }
 
     String displayName() {
         return details.displayName();
     }
 
     @Override
-    public Object key() {
-        return List.of(queue, displayName());
+    public DeclarationId id() {
+        return DeclarationId.of(DeclaredQueue.KIND, details.queueId())
+                .child(displayName().toLowerCase(Locale.ROOT));
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.queue.FifoQueueConfig;
 import dev.polyqueue.api.oci.queue.QueueType;
-import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
@@ -23,23 +22,25 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Creates declared queues and consumer groups, and changes existing ones to match. */
 @Service
 class OciProvisioner {
-
-    private static final String INHERIT_POLICY =
-            "call UpdateConsumerGroup with deadLetterQueueDeliveryCount: -1, so that the queue's setting applies";
 
     private final QueueService queues;
     private final OciQueueDirectory directory;
@@ -63,11 +64,38 @@ class OciProvisioner {
         this.clocks = clocks;
     }
 
+    /** Finds the existing queue of a declaration. */
+    @FunctionalInterface
+    interface Finder {
+        Optional<OciQueue> find(DeclaredQueue declared);
+    }
+
+    /**
+     * Finds a declared queue by its OCID, or else the oldest queue with its display name in its compartment. It lists
+     * the account's queues at most once, so it serves for one pass over the declarations.
+     */
+    Finder finder(String account) {
+        Supplier<Map<List<String>, OciQueue>> byName = SingletonSupplier.of(() -> directory.queues(account).stream()
+                .filter(queue -> !isDeleting(queue))
+                .collect(Collectors.toMap(
+                        queue -> List.of(queue.compartment(), queue.displayName()),
+                        queue -> queue,
+                        BinaryOperator.minBy(Comparator.comparingLong(OciQueue::timeCreated)))));
+        return declared -> directory
+                .findQueue(account, declared.ocid().toString())
+                .or(() -> {
+                    CreateQueueDetails details = declared.details();
+                    return Optional.ofNullable(
+                                    byName.get().get(List.of(details.compartmentId(), details.displayName())))
+                            .flatMap(queue -> directory.findQueue(account, queue.id()));
+                });
+    }
+
     /** @throws OciException if the queue exists and cannot be changed to match */
-    void check(String account, DeclaredQueue declared) {
-        find(account, declared).ifPresent(existing -> {
+    void check(Finder finder, DeclaredQueue declared, Edits edits) {
+        finder.find(declared).ifPresent(existing -> {
             checkNotDeleting(existing);
-            declared.details().asUpdate().revise(existing, accept(existing.account(), OperationType.UPDATE_QUEUE));
+            revise(declared, existing, edits, accept(existing.account(), OperationType.UPDATE_QUEUE));
         });
     }
 
@@ -76,47 +104,32 @@ class OciProvisioner {
      *
      * @throws OciException if the queue or one of its consumer groups cannot be created or changed
      */
-    void apply(String account, DeclaredQueue declared, Reconciler reconciler) {
+    void apply(String account, Finder finder, DeclaredQueue declared, Reconciler reconciler) {
         OciQueue queue = reconciler.reconcile(
                 declared,
-                () -> find(account, declared),
+                () -> finder.find(declared),
                 () -> transactions.call(() -> create(account, declared)),
-                existing -> change(declared, existing),
+                (existing, edits) -> change(declared, existing, edits),
                 OciErrors::unavailable);
         warnOfUnchangeable(declared, queue, reconciler);
-        if (queue.settings().redrive() != null && declared.details().deadLetterQueueDeliveryCount() == null) {
-            reconciler.noteUndeclared(
-                    declared,
-                    "a dead-letter policy",
-                    "set deadLetterQueueDeliveryCount: 0 in the file or with UpdateQueue");
-        }
         if (queue.supportsConsumerGroups()) {
             comparePrimary(
                     declared, new OciConsumerGroup(queue, queue.engineQueue().primary()), reconciler);
         }
         for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
-            OciConsumerGroup group = reconciler.reconcile(
+            reconciler.reconcile(
                     consumerGroup,
-                    () -> queues.find(queue.key())
-                            .flatMap(queues::findAgain) // another server may have just created it
-                            .flatMap(current -> named(consumerGroup, directory.consumerGroups(new OciQueue(current)))),
+                    () -> find(consumerGroup, queue),
                     () -> transactions.call(() -> create(consumerGroup, queue)),
-                    existing -> change(consumerGroup, existing),
+                    (existing, edits) -> change(consumerGroup, existing, edits),
                     OciErrors::unavailable);
-            if (group.definition().filter() != null && consumerGroup.details().filter() == null) {
-                reconciler.noteUndeclared(
-                        consumerGroup, "a filter", "set filter: \"\" in the file or with UpdateConsumerGroup");
-            }
-            if (hasOwnPolicy(group) && consumerGroup.details().deadLetterQueueDeliveryCount() == null) {
-                reconciler.noteUndeclared(consumerGroup, "a dead-letter policy", INHERIT_POLICY);
-            }
         }
     }
 
-    /** A count of 0 is a policy only if it turns off the queue's. */
-    private static boolean hasOwnPolicy(OciConsumerGroup group) {
-        Integer count = group.definition().maxReceiveCount();
-        return count != null && (count > 0 || group.queue().settings().redrive() != null);
+    private Optional<OciConsumerGroup> find(DeclaredConsumerGroup declared, OciQueue queue) {
+        return queues.find(queue.key())
+                .flatMap(queues::findAgain) // another server may have just created it
+                .flatMap(current -> named(declared, directory.consumerGroups(new OciQueue(current))));
     }
 
     /** As in UpdateQueue, a capability's settings apply to the primary consumer group only when it is added. */
@@ -134,14 +147,11 @@ class OciProvisioner {
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
         if (!ignored.isEmpty()) {
-            reconciler.warnUnchangeable(
+            reconciler.warnOfDifference(
                     declared.location(),
                     declared,
                     ignored
                             + ". A file cannot change an existing primary group; use the console or UpdateConsumerGroup");
-        }
-        if (hasOwnPolicy(primary) && wanted.primaryDeliveryCount() == null) {
-            reconciler.noteUndeclared(declared, "a dead-letter policy on its primary group", INHERIT_POLICY);
         }
     }
 
@@ -156,18 +166,6 @@ class OciProvisioner {
         return workRequests.accept(account, operation).immediately();
     }
 
-    /** Finds a declared queue by its OCID, or else the oldest queue with its display name in its compartment. */
-    private Optional<OciQueue> find(String account, DeclaredQueue declared) {
-        return directory
-                .findQueue(account, declared.ocid().toString())
-                .or(() -> directory.queues(account).stream()
-                        .filter(other -> other.displayName()
-                                        .equals(declared.details().displayName())
-                                && other.compartment().equals(declared.details().compartmentId())
-                                && !isDeleting(other))
-                        .min(Comparator.comparingLong(OciQueue::timeCreated)));
-    }
-
     private Optional<OciQueue> create(String account, DeclaredQueue declared) {
         Work work = accept(account, OperationType.CREATE_QUEUE);
         Optional<OciQueue> created =
@@ -176,14 +174,22 @@ class OciProvisioner {
         return created;
     }
 
-    private Change<OciQueue> change(DeclaredQueue declared, OciQueue existing) {
+    private Change<OciQueue> change(DeclaredQueue declared, OciQueue existing, Edits edits) {
         checkNotDeleting(existing);
-        return Change.of(existing.definition(), declared.changesByKey(), () -> {
-            Work work = accept(existing.account(), OperationType.UPDATE_QUEUE);
-            UpdateQueueDetails details = declared.details().asUpdate();
-            return Optional.of(
-                    resources.change(existing, work, Precondition.NONE, before -> details.revise(before, work)));
-        });
+        long now = clocks.now(existing.account());
+        return new Change<>(
+                Change.differences(existing.definition(), declared.changesFor(existing, edits, now)), () -> {
+                    Work work = accept(existing.account(), OperationType.UPDATE_QUEUE);
+                    return Optional.of(resources.change(
+                            existing, work, Precondition.NONE, before -> revise(declared, before, edits, work)));
+                });
+    }
+
+    private static Revision revise(DeclaredQueue declared, OciQueue before, Edits edits, Work work) {
+        long now = work.acceptedAt();
+        return declared.capabilitiesFor(before, edits, now)
+                .revise(before, work)
+                .withDefinition(Change.applyAll(declared.changesFor(before, edits, now), before.definition()));
     }
 
     private static void warnOfUnchangeable(DeclaredQueue declared, OciQueue existing, Reconciler reconciler) {
@@ -199,7 +205,7 @@ class OciProvisioner {
                             warnIfDiffers(declared, key, value, wanted.byName().get(key), reconciler));
         }
         if (!existing.compartment().equals(declared.details().compartmentId())) {
-            reconciler.warnUnchangeable(
+            reconciler.warnOfDifference(
                     declared.location(),
                     declared,
                     "the queue was moved to the compartment " + existing.compartment() + " and will stay there");
@@ -209,7 +215,7 @@ class OciProvisioner {
     private static void warnIfDiffers(
             DeclaredQueue declared, String key, Object actual, @Nullable Object wanted, Reconciler reconciler) {
         if (wanted != null && !wanted.equals(actual)) {
-            reconciler.warnUnchangeable(
+            reconciler.warnOfDifference(
                     declared.location(key),
                     declared,
                     key + " is " + actual + " and cannot be changed to " + wanted
@@ -252,18 +258,18 @@ class OciProvisioner {
         return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));
     }
 
-    private Change<OciConsumerGroup> change(DeclaredConsumerGroup declared, OciConsumerGroup existing) {
+    private Change<OciConsumerGroup> change(DeclaredConsumerGroup declared, OciConsumerGroup existing, Edits edits) {
         if (existing.isPrimary()) {
             throw OciErrors.conflict("The name " + existing.displayName()
                     + " is used by the primary consumer group; choose another name");
         }
-        return Change.of(existing.definition(), declared.changesByKey(), () -> {
+        return Change.of(existing.definition(), declared.changesFor(edits), change -> {
             resources.change(
                     existing,
                     accept(existing.queue().account(), OperationType.UPDATE_CONSUMER_GROUP),
                     Precondition.NONE,
-                    before -> declared.details().asUpdate().applyTo(before.definition()));
-            return Optional.of(existing);
+                    before -> change.apply(before.definition()));
+            return find(declared, existing.queue());
         });
     }
 }

@@ -13,7 +13,9 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.FileChanges;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import jakarta.validation.Validation;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -97,17 +100,26 @@ public final class OciSection implements ApiSection {
     private record OciDeclarations(String account, List<DeclaredQueue> queues) implements Declarations {
 
         @Override
-        public void check(EngineServices engine, Problems problems) {
+        public Stream<Declared> objects() {
+            return queues.stream().flatMap(queue -> Stream.concat(Stream.of(queue), queue.consumerGroups().stream()));
+        }
+
+        @Override
+        public void check(EngineServices engine, FileChanges changes, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            queues.forEach(queue ->
-                    problems.check(queue.location(), OciException.class, () -> provisioner.check(account, queue)));
+            OciProvisioner.Finder finder = provisioner.finder(account);
+            queues.forEach(queue -> problems.check(
+                    queue.location(),
+                    OciException.class,
+                    () -> provisioner.check(finder, queue, changes.editsOf(queue))));
         }
 
         @Override
         public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
+            OciProvisioner.Finder finder = provisioner.finder(account);
             queues.forEach(queue -> problems.check(
-                    queue.location(), OciException.class, () -> provisioner.apply(account, queue, reconciler)));
+                    queue.location(), OciException.class, () -> provisioner.apply(account, finder, queue, reconciler)));
         }
     }
 }

@@ -18,6 +18,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.DeclaredValues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,13 +97,17 @@ final class QueueReader {
                     section.location(FifoQueueConfig.NAME),
                     "only a FIFO queue has a fifoConfig; add queueType: FIFO, or remove fifoConfig");
         }
+        Ocid ocid = Ocid.deriveQueue(region, queue.compartmentId(), name);
         return new DeclaredQueue(
                 section.location(),
                 FIXED.stream().collect(Collectors.toMap(key -> key, section::location)),
-                Ocid.deriveQueue(region, queue.compartmentId(), name),
+                ocid,
                 queue,
+                DeclaredValues.of(section, changesByKey.keySet()),
                 changesByKey,
-                consumerGroups(section, capabilities));
+                consumerGroups(section, capabilities).stream()
+                        .map(group -> group.in(ocid))
+                        .toList());
     }
 
     /** Returns the valid values in {@code fifoConfig} as a request would have them, and reports the others. */
@@ -192,7 +197,8 @@ final class QueueReader {
         }
         CreateConsumerGroupDetails details =
                 OciJson.convert(fields(section, CONSUMER_GROUP_KEYS), CreateConsumerGroupDetails.class);
-        return new DeclaredConsumerGroup(section.location(), queue, details, changesByKey);
+        return new DeclaredConsumerGroup(
+                section.location(), queue, details, DeclaredValues.of(section, changesByKey.keySet()), changesByKey);
     }
 
     /** @param primaryName display name of the primary consumer group, which no other can have */

@@ -35,7 +35,7 @@ record QueueWriter(QueueService queues, long now) {
     private static final String DELIVERY_COUNT = "deadLetterQueueDeliveryCount";
     private static final String FREEFORM_TAGS = "freeformTags";
     private static final String DEFINED_TAGS = "definedTags";
-    private static final String NO_CHANNEL_LIMIT = "100";
+    static final String NO_CHANNEL_LIMIT = "100";
 
     /** Leaves room for a number in a display name, which has at most 255 characters. */
     private static final int MAX_NUMBERED_NAME = 240;

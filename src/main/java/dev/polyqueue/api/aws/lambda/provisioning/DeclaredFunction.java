@@ -6,18 +6,19 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.Difference;
+import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * A function that a queue file declares.
- *
- * @param definition replaces the stored one as a whole. No API changes a function, so there is nothing to preserve, and
- *     an endpoint that was removed from the file must give way to the setting
- */
+/** A function that a queue file declares. */
 record DeclaredFunction(
         Location location, FunctionKey key, FunctionDefinition definition, List<DeclaredTrigger> triggers)
         implements Declared {
@@ -27,31 +28,59 @@ record DeclaredFunction(
         return "Lambda function " + key.name();
     }
 
+    @Override
+    public DeclarationId id() {
+        return DeclarationId.of("function", key.account(), key.region(), key.name());
+    }
+
+    @Override
+    public Map<String, Object> values() {
+        return valuesOf(definition);
+    }
+
+    private static Map<String, Object> valuesOf(FunctionDefinition function) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        Stream.ofNullable(function.endpoint()).forEach(value -> values.put(FunctionReader.ENDPOINT, value));
+        Stream.ofNullable(function.concurrency()).forEach(value -> values.put(FunctionReader.CONCURRENCY, value));
+        Stream.ofNullable(function.timeout()).forEach(value -> values.put(FunctionReader.TIMEOUT, value));
+        if (function.allowEmptyAnswer()) {
+            values.put(FunctionReader.ALLOW_EMPTY_ANSWER, true);
+        }
+        return values;
+    }
+
     /** Applies the function, but not its triggers. */
     void apply(FunctionService functions, Reconciler reconciler) {
         reconciler.reconcile(
                 this,
                 () -> functions.findFunction(key),
                 () -> functions.createFunction(key, definition),
-                present -> new Change<>(
-                        differences(present.definition()), () -> functions.changeFunction(key, definition)),
+                (present, edits) -> {
+                    FunctionDefinition changed = applyTo(present.definition(), edits);
+                    return new Change<>(
+                            differences(present.definition(), changed), () -> functions.changeFunction(key, changed));
+                },
                 AwsError.SERVICE_UNAVAILABLE::exception);
     }
 
-    private List<String> differences(FunctionDefinition present) {
-        List<String> keys = new ArrayList<>();
-        if (!Objects.equals(present.endpoint(), definition.endpoint())) {
-            keys.add(FunctionReader.ENDPOINT);
-        }
-        if (!Objects.equals(present.concurrency(), definition.concurrency())) {
-            keys.add(FunctionReader.CONCURRENCY);
-        }
-        if (!Objects.equals(present.timeout(), definition.timeout())) {
-            keys.add(FunctionReader.TIMEOUT);
-        }
-        if (present.allowEmptyAnswer() != definition.allowEmptyAnswer()) {
-            keys.add(FunctionReader.ALLOW_EMPTY_ANSWER);
-        }
-        return keys;
+    /** No API changes a function, so without a record, the settings that are left out return to their defaults. */
+    private FunctionDefinition applyTo(FunctionDefinition present, Edits edits) {
+        Function<String, FunctionDefinition> source =
+                name -> edits.isUnrecorded() || edits.touches(name) ? definition : present;
+        return new FunctionDefinition(
+                source.apply(FunctionReader.ENDPOINT).endpoint(),
+                source.apply(FunctionReader.CONCURRENCY).concurrency(),
+                source.apply(FunctionReader.TIMEOUT).timeout(),
+                source.apply(FunctionReader.ALLOW_EMPTY_ANSWER).allowEmptyAnswer());
+    }
+
+    private static List<Difference> differences(FunctionDefinition present, FunctionDefinition changed) {
+        Map<String, Object> before = valuesOf(present);
+        Map<String, Object> after = valuesOf(changed);
+        return Stream.concat(after.keySet().stream(), before.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .map(Difference::in)
+                .toList();
     }
 }

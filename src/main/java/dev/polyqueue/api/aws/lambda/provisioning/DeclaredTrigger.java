@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
@@ -11,13 +12,18 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.function.MappingExistsException;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,28 +34,55 @@ import java.util.function.UnaryOperator;
  * An event source mapping that a queue file declares.
  *
  * @param queueLocation where the file names the queue
- * @param changesByKey for each declared key, how it changes a definition
+ * @param members the declared values besides the tags
+ * @param changesByKey for each member, how it changes a definition
  */
 record DeclaredTrigger(
         Location location,
         Location queueLocation,
         QueueKey queue,
         FunctionKey function,
-        Map<String, UnaryOperator<MappingDefinition>> changesByKey)
+        Map<String, Value> members,
+        Map<String, UnaryOperator<MappingDefinition>> changesByKey,
+        Map<String, String> tags)
         implements Declared {
+
+    private static final String KIND = "triggers-of";
 
     @Override
     public String title() {
-        return "trigger from " + queue.name() + " to " + function.name();
+        return title(queue, function.name());
+    }
+
+    private static String title(QueueKey queue, String function) {
+        return "trigger from " + queue.name() + " to " + function;
     }
 
     @Override
-    public Object key() {
-        return key(queue, function);
+    public DeclarationId id() {
+        return DeclarationId.of(KIND, queue.account(), queue.region(), queue.name())
+                .child(function.name());
     }
 
-    static Object key(QueueKey queue, FunctionKey function) {
-        return List.of(queue, function);
+    @Override
+    public Map<String, Object> values() {
+        Map<String, Object> values = new HashMap<>(members);
+        tags.forEach((tag, value) -> values.put(Edits.tagKey(tag), value));
+        return values;
+    }
+
+    /** Deletes the mappings that the files once declared, and no longer do. */
+    static void removeDropped(FunctionService functions, Reconciler reconciler) {
+        for (DeclarationId id : reconciler.changes().dropped(KIND)) {
+            List<String> names = id.names();
+            QueueKey queue = new QueueKey(Provider.AWS, names.get(0), names.get(1), names.get(2));
+            String title = title(queue, names.get(3));
+            functions
+                    .findMapping(queue, names.get(3))
+                    .filter(mapping -> reconciler.mayRemove(id, title))
+                    .flatMap(mapping -> functions.deleteMapping(mapping.id()))
+                    .ifPresent(mapping -> reconciler.reportRemoved(title));
+        }
     }
 
     /**
@@ -58,12 +91,16 @@ record DeclaredTrigger(
      * @throws AwsException if its members contradict each other
      */
     MappingDefinition definition() {
-        return applyTo(MappingDefinitions.initial(FunctionArn.of(function)));
+        return applyTo(initial(), Edits.all(this));
+    }
+
+    private MappingDefinition initial() {
+        return MappingDefinitions.initial(FunctionArn.of(function));
     }
 
     /** @throws AwsException if an existing mapping cannot be changed as declared */
-    void check(FunctionService functions) {
-        find(functions).ifPresent(present -> applyTo(present.definition()));
+    void check(FunctionService functions, Edits edits) {
+        find(functions).ifPresent(present -> applyTo(present.definition(), edits));
     }
 
     /**
@@ -92,17 +129,14 @@ record DeclaredTrigger(
     }
 
     void apply(FunctionService functions, Reconciler reconciler) {
-        EventSourceMapping applied = reconciler.reconcile(
+        reconciler.reconcile(
                 this,
                 () -> find(functions),
                 () -> create(functions),
-                present -> Change.of(
-                        present.definition(), changesByKey, () -> functions.changeMapping(present.id(), this::applyTo)),
+                (present, edits) -> new Change<>(
+                        Change.differences(present.definition(), changesFor(edits)),
+                        () -> functions.changeMapping(present.id(), before -> applyTo(before, edits))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
-        if (!applied.definition().filters().isEmpty() && !changesByKey.containsKey(MemberReader.FILTER_CRITERIA)) {
-            reconciler.noteUndeclared(
-                    this, "a filter", "set FilterCriteria: {} in a YAML queue file or with UpdateEventSourceMapping");
-        }
     }
 
     private Optional<EventSourceMapping> find(FunctionService functions) {
@@ -117,11 +151,19 @@ record DeclaredTrigger(
         }
     }
 
-    private MappingDefinition applyTo(MappingDefinition present) {
-        MappingDefinition changed = present;
-        for (UnaryOperator<MappingDefinition> change : changesByKey.values()) {
-            changed = change.apply(changed);
+    private Map<String, UnaryOperator<MappingDefinition>> changesFor(Edits edits) {
+        Map<String, UnaryOperator<MappingDefinition>> changes = edits.select(
+                changesByKey,
+                key -> before -> MappingDefinitions.change(before, MemberReader.defaultOf(key, initial())));
+        changes.put(TriggerReader.TAGS, before -> before.withTags(edits.applyToTags(before.tags(), tags)));
+        if (edits.isUnrecorded()) { // what a file declares depends on no key
+            changes.put("owner", before -> before.withAttributes(OwnerResolver.remove(before.attributes())));
         }
+        return changes;
+    }
+
+    private MappingDefinition applyTo(MappingDefinition present, Edits edits) {
+        MappingDefinition changed = MappingDefinitions.tagged(Change.applyAll(changesFor(edits), present), Map.of());
         return MappingDefinitions.checkBatching(changed, QueueNames.kindOf(queue.name()));
     }
 }

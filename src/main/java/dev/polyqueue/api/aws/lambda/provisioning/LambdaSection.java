@@ -3,30 +3,27 @@ package dev.polyqueue.api.aws.lambda.provisioning;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
-import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.Functions;
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
+import dev.polyqueue.provisioning.FileChanges;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -72,47 +69,31 @@ public final class LambdaSection implements ApiSection {
                 }
             }
         }
-        return new LambdaDeclarations(List.copyOf(functions.values()));
+        return new LambdaDeclarations(functions);
     }
 
-    /** Notes the enabled triggers that no file declares, if a file declares their queue or their function. */
     @Override
-    public void noteUndeclared(EngineServices engine, Reconciler reconciler) {
-        Map<Object, Declared> declared = reconciler.reconciled();
-        Set<Account> owners = new LinkedHashSet<>();
-        for (Object key : declared.keySet()) {
-            if (key instanceof QueueKey queue && queue.provider() == Provider.AWS) {
-                owners.add(new Account(Provider.AWS, queue.account(), queue.region()));
-            } else if (key instanceof FunctionKey function) {
-                owners.add(new Account(Provider.AWS, function.account(), function.region()));
-            }
-        }
-        for (Account owner : owners) {
-            for (EventSourceMapping mapping :
-                    LambdaDeclarations.service(engine).listMappings(owner.id(), owner.region())) {
-                Declared end = declared.getOrDefault(mapping.queue(), declared.get(mapping.function()));
-                if (end != null
-                        && mapping.definition().enabled()
-                        && !mapping.attached()
-                        && !declared.containsKey(DeclaredTrigger.key(mapping.queue(), mapping.function()))) {
-                    reconciler.noteUndeclared(
-                            end,
-                            "a trigger from " + mapping.queue().name() + " to "
-                                    + mapping.function().name(),
-                            "call DeleteEventSourceMapping with the UUID " + mapping.id());
-                }
-            }
-        }
+    public void removeDropped(EngineServices engine, Reconciler reconciler) {
+        DeclaredTrigger.removeDropped(LambdaDeclarations.service(engine), reconciler);
     }
 
-    private record LambdaDeclarations(List<DeclaredFunction> functions) implements Declarations {
+    private record LambdaDeclarations(Map<FunctionKey, DeclaredFunction> functions) implements Declarations {
 
         @Override
-        public void check(EngineServices engine, Problems problems) {
+        public Stream<Declared> objects() {
+            return functions.values().stream()
+                    .flatMap(function -> Stream.concat(Stream.of(function), function.triggers().stream()));
+        }
+
+        @Override
+        public void check(EngineServices engine, FileChanges changes, Problems problems) {
             FunctionService service = service(engine);
-            for (DeclaredFunction function : functions) {
+            for (DeclaredFunction function : functions.values()) {
                 for (DeclaredTrigger trigger : function.triggers()) {
-                    problems.check(trigger.location(), AwsException.class, () -> trigger.check(service));
+                    problems.check(
+                            trigger.location(),
+                            AwsException.class,
+                            () -> trigger.check(service, changes.editsOf(trigger)));
                 }
             }
         }
@@ -121,7 +102,7 @@ public final class LambdaSection implements ApiSection {
         public void checkQueues(
                 EngineServices engine, Function<QueueKey, Optional<Duration>> visibilityTimeouts, Problems problems) {
             FunctionService service = service(engine);
-            for (DeclaredFunction function : functions) {
+            for (DeclaredFunction function : functions.values()) {
                 for (DeclaredTrigger trigger : function.triggers()) {
                     trigger.checkQueue(service, function.definition(), visibilityTimeouts, problems);
                 }
@@ -130,13 +111,17 @@ public final class LambdaSection implements ApiSection {
 
         @Override
         public boolean declares(FunctionKey function) {
-            return functions.stream().anyMatch(each -> each.key().equals(function));
+            return functions.containsKey(function);
         }
 
         @Override
         public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             FunctionService service = service(engine);
-            for (DeclaredFunction function : functions) {
+            service.asOneChange(() -> apply(service, reconciler, problems));
+        }
+
+        private void apply(FunctionService service, Reconciler reconciler, Problems problems) {
+            for (DeclaredFunction function : functions.values()) {
                 function.apply(service, reconciler); // first, or a trigger would invoke the default endpoint
                 for (DeclaredTrigger trigger : function.triggers()) {
                     problems.check(trigger.location(), AwsException.class, () -> trigger.apply(service, reconciler));

@@ -1,11 +1,13 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
+import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.Filter;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.FilterCriteria;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.MetricsConfig;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ProvisionedPollerConfig;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ScalingConfig;
+import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
@@ -21,7 +23,7 @@ final class MemberReader {
     private static final String BATCH_SIZE = "BatchSize";
     private static final String WINDOW = "MaximumBatchingWindowInSeconds";
     private static final String RESPONSE_TYPES = "FunctionResponseTypes";
-    static final String FILTER_CRITERIA = "FilterCriteria";
+    private static final String FILTER_CRITERIA = "FilterCriteria";
     private static final String SCALING = "ScalingConfig";
     static final String KMS_KEY_ARN = "KMSKeyArn";
     private static final String METRICS_CONFIG = "MetricsConfig";
@@ -58,6 +60,21 @@ final class MemberReader {
     /** @param keys those of {@link #KEYS} that are read; the other members are null */
     static MappingMembers read(Section section, List<String> keys, Problems problems) {
         return new MemberReader(section, keys, problems).read();
+    }
+
+    /** The members that return one of them to its default. They are all null if the key is not in {@link #KEYS}. */
+    static MappingMembers defaultOf(String key, MappingDefinition initial) {
+        MappingMembers members = MappingDefinitions.members(initial);
+        return new MappingMembers(
+                key.equals(ENABLED) ? members.enabled() : null,
+                key.equals(BATCH_SIZE) ? members.batchSize() : null,
+                key.equals(WINDOW) ? members.maximumBatchingWindowInSeconds() : null,
+                key.equals(RESPONSE_TYPES) ? List.of() : null,
+                key.equals(FILTER_CRITERIA) ? new FilterCriteria(List.of()) : null,
+                key.equals(SCALING) ? new ScalingConfig(null) : null,
+                key.equals(KMS_KEY_ARN) ? "" : null,
+                key.equals(METRICS_CONFIG) ? new MetricsConfig(List.of()) : null,
+                key.equals(POLLERS) ? new ProvisionedPollerConfig(null, null) : null);
     }
 
     private MappingMembers read() {

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
-import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
@@ -13,6 +12,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.DeclaredValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,10 +25,9 @@ final class TriggerReader {
 
     static final String QUEUE = "queue";
     static final String TAGS = "Tags";
-    private static final List<String> MEMBERS =
-            Stream.concat(MemberReader.KEYS.stream(), Stream.of(TAGS)).toList();
-    private static final List<String> KEYS =
-            Stream.concat(Stream.of(QUEUE), MEMBERS.stream()).toList();
+    private static final List<String> KEYS = Stream.of(List.of(QUEUE), MemberReader.KEYS, List.of(TAGS))
+            .flatMap(List::stream)
+            .toList();
 
     private TriggerReader() {}
 
@@ -37,13 +36,14 @@ final class TriggerReader {
         int before = problems.count();
         Section section = new Section(value, "a trigger", KEYS, problems);
         MappingDefinition initial = MappingDefinitions.initial(FunctionArn.of(function));
-        Map<String, UnaryOperator<MappingDefinition>> changes = section.readEach(MEMBERS, AwsException.class, key -> {
-            UnaryOperator<MappingDefinition> change = change(section, key, problems);
-            MappingDefinition unused = change.apply(initial); // throws if the value breaks a rule
-            return change;
-        });
-        // What a file declares depends on no key
-        changes.put("owner", definition -> definition.withAttributes(OwnerResolver.remove(definition.attributes())));
+        Map<String, UnaryOperator<MappingDefinition>> changes =
+                section.readEach(MemberReader.KEYS, AwsException.class, key -> {
+                    MappingMembers member = MemberReader.read(section, List.of(key), problems);
+                    MappingDefinition unused = MappingDefinitions.change(initial, member); // checks the rules
+                    return definition -> MappingDefinitions.change(definition, member);
+                });
+        Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());
+        problems.check(section.location(TAGS), AwsException.class, () -> MappingDefinitions.tagged(initial, tags));
         String queue = queue(section, problems);
         if (queue == null) {
             return null;
@@ -53,20 +53,13 @@ final class TriggerReader {
                 section.location(QUEUE),
                 new QueueKey(Provider.AWS, function.account(), function.region(), queue),
                 function,
-                changes);
+                DeclaredValues.of(section, changes.keySet()),
+                changes,
+                tags);
         if (problems.count() == before) { // otherwise a member that was left out would cause a second complaint
             problems.check(section.location(), AwsException.class, trigger::definition);
         }
         return trigger;
-    }
-
-    private static UnaryOperator<MappingDefinition> change(Section section, String key, Problems problems) {
-        if (key.equals(TAGS)) {
-            Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());
-            return definition -> MappingDefinitions.tagged(definition, tags);
-        }
-        MappingMembers member = MemberReader.read(section, List.of(key), problems);
-        return definition -> MappingDefinitions.change(definition, member);
     }
 
     private static @Nullable String queue(Section section, Problems problems) {

@@ -227,7 +227,9 @@ class SnsPushSender implements PushSender {
                             + " bytes"));
         }
         return functions.invoke(
-                push.topic(), endpoint, () -> notification(push).event(push.subscription(), links.linkEnd(push.subscription())));
+                push.topic(),
+                endpoint,
+                () -> notification(push).event(push.subscription(), links.linkEnd(push.subscription())));
     }
 
     private CompletableFuture<AttemptResult> discard(Push push, String reason) {

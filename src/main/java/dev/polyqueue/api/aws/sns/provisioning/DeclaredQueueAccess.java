@@ -54,6 +54,13 @@ record DeclaredQueueAccess(List<QueueKey> queues, List<QueueKey> enforced, List<
                 queues, isChecked.getOrDefault(true, List.of()), isChecked.getOrDefault(false, List.of()));
     }
 
+    /** The names of the queues in each component, to tell whether the files have changed them. */
+    List<List<String>> names() {
+        return Stream.of(queues, enforced, trusted)
+                .map(keys -> keys.stream().map(QueueKey::name).toList())
+                .toList();
+    }
+
     /** A queue stays trusted while the declaration names it, because its own file may only be missing here. */
     Definition applyTo(Definition subscription) {
         // So does a dead-letter queue that the subscription keeps although the declaration no longer has one

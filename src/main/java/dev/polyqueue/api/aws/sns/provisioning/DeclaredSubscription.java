@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.DeclaredPolicies;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
@@ -9,22 +10,22 @@ import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.function.FunctionKey;
-import dev.polyqueue.engine.topic.LockedTopic;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.provisioning.ApiSection.Declared;
-import dev.polyqueue.provisioning.Reconciler;
-import dev.polyqueue.provisioning.Reconciler.Change;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.DeclaredValues;
+import dev.polyqueue.provisioning.Difference;
+import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.SubscriptionReconciler;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +46,59 @@ record DeclaredSubscription(
         Map<String, String> attributes,
         DeclaredQueueAccess access,
         boolean oneRegion)
-        implements Declared {
+        implements SubscriptionReconciler.Subscriber {
+
+    static final SubscriptionReconciler RECONCILER = new SubscriptionReconciler(
+            Provider.AWS,
+            "sns-topic",
+            subscription -> name(subscription.format(), subscription.endpoint().address()),
+            (topic, subscription) ->
+                    title(topic, subscription.format(), subscription.endpoint().address()),
+            AwsError.SERVICE_UNAVAILABLE::exception);
+
+    /** The key of {@link #access} among the declared values. */
+    private static final String ACCESS = "whether its queues need a policy";
+
+    /** For each attribute, the value that restores its default. */
+    private static final Map<String, String> DEFAULTS = Map.of(
+            SubscriptionAttributes.RAW, "false",
+            SubscriptionAttributes.FILTER_POLICY_SCOPE, "MessageAttributes",
+            SubscriptionAttributes.FILTER_POLICY, "",
+            SubscriptionAttributes.DELIVERY_POLICY, "",
+            SubscriptionAttributes.REDRIVE_POLICY, "",
+            SubscriptionAttributes.ROLE_ARN, "");
+
+    /** A digest, because an endpoint may contain a password. */
+    private static String name(String protocol, String endpoint) {
+        return DeclaredValues.digest(List.of(protocol, endpoint));
+    }
+
+    private static String title(TopicKey topic, String protocol, String endpoint) {
+        return "SNS subscription for " + HttpAddress.withoutPassword(endpoint) + " (" + protocol + ") to "
+                + topic.name();
+    }
 
     @Override
-    public Object key() {
-        return List.of(topic, protocol, endpoint);
+    public String name() {
+        return name(protocol, endpoint);
+    }
+
+    @Override
+    public DeclarationId id() {
+        return RECONCILER.id(topic).child(name());
     }
 
     @Override
     public String title() {
-        return "SNS subscription for " + HttpAddress.withoutPassword(endpoint) + " (" + protocol + ") to "
-                + topic.name();
+        return title(topic, protocol, endpoint);
+    }
+
+    @Override
+    public Map<String, Object> values() {
+        Map<String, Object> values = new HashMap<>();
+        attributes.forEach((name, text) -> values.put(name, DeclaredPolicies.parseIfPolicy(name, text)));
+        values.put(ACCESS, access.names());
+        return values;
     }
 
     DeclaredSubscription withAccess(DeclaredQueueAccess changed) {
@@ -68,7 +111,8 @@ record DeclaredSubscription(
      *
      * @throws AwsException if a topic with this definition cannot have it
      */
-    Subscription.Draft draft(TopicDefinition definition) {
+    @Override
+    public Subscription.Draft draft(TopicDefinition definition) {
         Arn root = new Arn(Arn.partitionOf(topic.region()), "iam", "", topic.account(), "root");
         Subscription.Draft draft =
                 rules(definition).draft(protocol, endpoint, attributes, topic.account(), root.toString());
@@ -77,11 +121,16 @@ record DeclaredSubscription(
     }
 
     /**
+     * @param existing null if the topic has none for this endpoint
      * @param changed the definition that the topic is about to get
      * @throws AwsException if the subscription can be neither created nor changed as declared
      */
-    void check(Topic present, TopicDefinition changed) {
-        findConfirmed(present).ifPresentOrElse(existing -> applyTo(existing, changed), () -> draft(changed));
+    void check(@Nullable Subscription existing, TopicDefinition changed, Edits edits) {
+        if (existing == null || replaces(existing, edits)) {
+            draft(changed);
+        } else {
+            applyTo(existing, changed, edits);
+        }
     }
 
     /** Checks the function that the key {@code function} names. As in Subscribe, an ARN is not looked up. */
@@ -98,72 +147,40 @@ record DeclaredSubscription(
         }
     }
 
-    void apply(TopicService topics, Reconciler reconciler) {
-        Topic applied = reconciler.reconcile(
-                this,
-                () -> topics.find(topic)
-                        .filter(present -> findConfirmed(present).isPresent()),
-                () -> topics.edit(topic, this::create).flatMap(created -> created),
-                present -> new Change<>(
-                        differences(present),
-                        () -> topics.edit(topic, this::change).flatMap(changed -> changed)),
-                AwsError.SERVICE_UNAVAILABLE::exception);
-        findConfirmed(applied).map(SubscriptionAttributes::of).ifPresent(actual -> {
-            noteIfUndeclared(SubscriptionAttributes.FILTER_POLICY, "a filter", actual, reconciler);
-            noteIfUndeclared(SubscriptionAttributes.REDRIVE_POLICY, "a dead-letter policy", actual, reconciler);
-        });
+    /** Replaces a pending or ended subscription. */
+    @Override
+    public boolean replaces(Subscription existing, Edits edits) {
+        return SubscriptionAttributes.of(existing).status() != SubscriptionStatus.CONFIRMED;
     }
 
-    private void noteIfUndeclared(String name, String what, SubscriptionAttributes actual, Reconciler reconciler) {
-        if (actual.stored().containsKey(name) && !attributes.containsKey(name)) {
-            reconciler.noteUndeclared(
-                    this, what, "set " + name + ": \"\" in a YAML queue file or with SetSubscriptionAttributes");
+    @Override
+    public Subscription.Definition applyTo(Subscription existing, TopicDefinition definition, Edits edits) {
+        Map<String, String> selected = edits.select(attributes, DEFAULTS::get);
+        Subscription.Definition changed =
+                rules(definition).change(existing.endpoint(), existing.definition(), selected);
+        return edits.touches(ACCESS) ? access.applyTo(changed) : changed;
+    }
+
+    /** Compares with a new subscription, because the declared values need not suit the others that this one has. */
+    @Override
+    public List<Difference> differences(Subscription existing, TopicDefinition definition, Edits edits) {
+        List<String> names =
+                new ArrayList<>(edits.select(attributes, DEFAULTS::get).keySet());
+        if (!names.isEmpty()) {
+            Subscription.Definition declared =
+                    rules(definition).change(existing.endpoint(), withoutSettings(existing.definition()), attributes);
+            names.removeIf(name -> SubscriptionRules.agree(existing.definition(), declared, Set.of(name)));
         }
-    }
-
-    /** Replaces a pending or ended subscription. Returns empty if another server has just created it. */
-    private Optional<Topic> create(LockedTopic locked) {
-        Topic present = locked.topic();
-        if (findConfirmed(present).isPresent()) {
-            return Optional.empty();
+        if (edits.touches(ACCESS) && !access.applyTo(existing.definition()).equals(existing.definition())) {
+            names.add(ACCESS);
         }
-        find(present).ifPresent(locked::unsubscribe);
-        locked.subscribe(draft(present.definition()));
-        return Optional.of(locked.topic());
+        return names.stream().map(Difference::in).toList();
     }
 
-    /** Returns empty if the subscription has been deleted. */
-    private Optional<Topic> change(LockedTopic locked) {
-        Topic present = locked.topic();
-        return findConfirmed(present).map(existing -> {
-            locked.change(existing, applyTo(existing, present.definition()));
-            return locked.topic();
-        });
-    }
-
-    /** The names of the attributes whose values differ. */
-    private List<String> differences(Topic present) {
-        Subscription existing = findConfirmed(present).orElseThrow();
-        Subscription.Definition changed = applyTo(existing, present.definition());
-        List<String> names = new ArrayList<>(attributes.keySet());
-        names.removeIf(name -> SubscriptionRules.agree(existing.definition(), changed, Set.of(name)));
-        if (!access.applyTo(existing.definition()).equals(existing.definition())) {
-            names.add("whether its queues need a policy");
-        }
-        return names;
-    }
-
-    private Subscription.Definition applyTo(Subscription existing, TopicDefinition definition) {
-        return access.applyTo(rules(definition).change(existing.endpoint(), existing.definition(), attributes));
-    }
-
-    private Optional<Subscription> findConfirmed(Topic present) {
-        return find(present)
-                .filter(existing -> SubscriptionAttributes.of(existing).status() == SubscriptionStatus.CONFIRMED);
-    }
-
-    Optional<Subscription> find(Topic present) {
-        return SubscriptionRules.find(present, protocol, endpoint);
+    private static Subscription.Definition withoutSettings(Subscription.Definition definition) {
+        Map<String, String> rest = new HashMap<>(definition.attributes());
+        rest.keySet().removeAll(DEFAULTS.keySet());
+        return definition.withAttributes(rest);
     }
 
     private SubscriptionRules rules(TopicDefinition definition) {

@@ -1,11 +1,9 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import dev.polyqueue.api.aws.DeclaredPolicies;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
-import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
-import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
-import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.api.aws.sns.topic.TopicDefinitions;
 import dev.polyqueue.api.aws.sns.topic.TopicTags;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
@@ -19,9 +17,14 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.ApiSection.OwnQueues;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.Difference;
+import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileChanges;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,11 +32,13 @@ import java.util.stream.Stream;
 /**
  * A topic that a queue file or a console request declares. It has passed the checks for a new topic.
  *
+ * @param policyLocation where the policy is declared, which may be in another template
  * @param attributes without {@code FifoTopic}, which the name implies
  * @param tags the tags that the topic must have; it may have others
  */
 record DeclaredTopic(
         Location location,
+        Location policyLocation,
         TopicKey key,
         Map<String, String> attributes,
         Map<String, String> tags,
@@ -43,6 +48,24 @@ record DeclaredTopic(
     @Override
     public String title() {
         return "SNS topic " + key.name();
+    }
+
+    @Override
+    public DeclarationId id() {
+        return DeclaredSubscription.RECONCILER.id(key);
+    }
+
+    @Override
+    public Map<String, Object> values() {
+        Map<String, Object> values = new HashMap<>();
+        attributes.forEach((name, text) -> values.put(name, DeclaredPolicies.parseIfPolicy(name, text)));
+        tags.forEach((tag, value) -> values.put(Edits.tagKey(tag), value));
+        return values;
+    }
+
+    @Override
+    public String fileOf(String name) {
+        return (name.equals(TopicAttributes.POLICY) ? policyLocation : location).file();
     }
 
     /** Whether one of the two only adds subscriptions from another file, as one stack does to another's topic. */
@@ -58,14 +81,14 @@ record DeclaredTopic(
         DeclaredTopic main = onlySubscribes() ? other : this;
         List<DeclaredSubscription> all = Stream.concat(subscriptions.stream(), other.subscriptions.stream())
                 .toList();
-        return new DeclaredTopic(main.location, key, main.attributes, main.tags, all);
+        return new DeclaredTopic(main.location, main.policyLocation, key, main.attributes, main.tags, all);
     }
 
     DeclaredTopic withOwnQueues(OwnQueues queues) {
         List<DeclaredSubscription> all = subscriptions.stream()
                 .map(each -> each.withAccess(each.access().decidedBy(queues, each.location())))
                 .toList();
-        return new DeclaredTopic(location, key, attributes, tags, all);
+        return new DeclaredTopic(location, policyLocation, key, attributes, tags, all);
     }
 
     /** The definition of a new topic without attributes and tags. */
@@ -76,21 +99,22 @@ record DeclaredTopic(
 
     /** The definition of the topic if it is created now. */
     TopicDefinition definition(long now) {
-        return applyTo(initial(key.name()), now);
+        return TopicTags.added(TopicDefinitions.change(initial(key.name()), attributes, now), tags);
     }
 
     /** Checks that an existing topic and its subscriptions can be changed as declared. */
-    void check(EngineServices engine, Problems problems) {
+    void check(EngineServices engine, FileChanges changes, Problems problems) {
         long now = engine.clocks().now(key.account());
         engine.topics()
                 .find(key)
                 .ifPresent(present -> problems.check(location, AwsException.class, () -> {
-                    TopicDefinition changed = applyTo(present, now);
-                    for (DeclaredSubscription subscription : subscriptions) {
+                    TopicDefinition changed = applyTo(present, changes.editsOf(this), now);
+                    Map<String, Subscription> existing = DeclaredSubscription.RECONCILER.byName(present);
+                    for (DeclaredSubscription each : subscriptions) {
                         problems.check(
-                                subscription.location(),
+                                each.location(),
                                 AwsException.class,
-                                () -> subscription.check(present, changed));
+                                () -> each.check(existing.get(each.name()), changed, changes.editsOf(each)));
                     }
                 }));
     }
@@ -102,43 +126,37 @@ record DeclaredTopic(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition(now)),
-                present -> new Change<>(
-                        differences(present.definition(), now),
-                        () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), now)))),
+                (present, edits) -> new Change<>(
+                        differences(present.definition(), edits, now),
+                        () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), edits, now)))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
-        subscriptions.forEach(subscription -> subscription.apply(topics, reconciler));
-        List<Subscription> undeclared = new ArrayList<>(applied.subscriptions());
-        subscriptions.forEach(subscription -> subscription.find(applied).ifPresent(undeclared::remove));
-        for (Subscription subscription : undeclared) {
-            SubscriptionAttributes actual = SubscriptionAttributes.of(subscription);
-            if (actual.protocol() == SubscriptionProtocol.LAMBDA && actual.status() == SubscriptionStatus.CONFIRMED) {
-                reconciler.noteUndeclared(
-                        this, "a trigger for " + subscription.endpoint().address(), "call Unsubscribe");
-            }
-        }
+        DeclaredSubscription.RECONCILER.apply(topics, applied, subscriptions, reconciler);
     }
 
-    /** @throws AwsException if the subscriptions of the topic do not allow the change */
-    private TopicDefinition applyTo(Topic present, long now) {
-        TopicDefinition changed = applyTo(present.definition(), now);
+    /** @throws AwsException if the topic would have too many tags, or its subscriptions do not allow the change */
+    private TopicDefinition applyTo(Topic present, Edits edits, long now) {
+        TopicDefinition changed = withAttributes(present.definition(), edits, now);
         if (!TopicDefinitions.agree(key, present.definition(), changed, TopicReader.MAXIMUM_MESSAGE_SIZE)) {
             TopicDefinitions.checkSubscribers(present, changed, now);
         }
-        return changed;
+        return TopicTags.added(changed.withTags(edits.applyToTags(changed.tags(), tags)), Map.of());
     }
 
-    private TopicDefinition applyTo(TopicDefinition definition, long now) {
-        return TopicTags.added(TopicDefinitions.change(definition, attributes, now), tags);
+    private TopicDefinition withAttributes(TopicDefinition present, Edits edits, long now) {
+        TopicDefinition reset = present;
+        for (String name : TopicReader.ATTRIBUTES) {
+            reset = edits.removed().contains(name) ? TopicDefinitions.without(reset, name) : reset;
+        }
+        return TopicDefinitions.change(reset, edits.select(attributes, name -> null), now);
     }
 
-    /** The declared keys whose values differ from the topic's. */
-    private List<String> differences(TopicDefinition present, long now) {
-        TopicDefinition changed = applyTo(present, now);
-        List<String> keys = new ArrayList<>(attributes.keySet());
-        keys.removeIf(name -> TopicDefinitions.agree(key, present, changed, name));
-        if (!present.tags().equals(changed.tags())) {
+    private List<Difference> differences(TopicDefinition present, Edits edits, long now) {
+        TopicDefinition changed = withAttributes(present, edits, now);
+        List<String> keys = new ArrayList<>(TopicReader.ATTRIBUTES);
+        keys.removeIf(name -> !edits.touches(name) || TopicDefinitions.agree(key, present, changed, name));
+        if (!present.tags().equals(edits.applyToTags(present.tags(), tags))) {
             keys.add(TopicReader.TAGS);
         }
-        return keys;
+        return keys.stream().map(Difference::in).toList();
     }
 }

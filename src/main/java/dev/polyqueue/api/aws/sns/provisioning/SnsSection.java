@@ -11,7 +11,9 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.FileChanges;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -63,6 +66,11 @@ public final class SnsSection implements ApiSection {
         return new SnsDeclarations(List.copyOf(topics.values()));
     }
 
+    @Override
+    public void removeDropped(EngineServices engine, Reconciler reconciler) {
+        DeclaredSubscription.RECONCILER.removeDropped(engine.topics(), reconciler);
+    }
+
     private record SnsDeclarations(List<DeclaredTopic> topics) implements Declarations {
 
         @Override
@@ -72,8 +80,13 @@ public final class SnsSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, Problems problems) {
-            topics.forEach(topic -> topic.check(engine, problems));
+        public Stream<Declared> objects() {
+            return topics.stream().flatMap(topic -> Stream.concat(Stream.of(topic), topic.subscriptions().stream()));
+        }
+
+        @Override
+        public void check(EngineServices engine, FileChanges changes, Problems problems) {
+            topics.forEach(topic -> topic.check(engine, changes, problems));
         }
 
         @Override

@@ -95,7 +95,13 @@ final class TopicReader {
         List<DeclaredSubscription> subscriptions =
                 subscriptions(new TopicAttributes(key, TopicDefinitions.change(initial, attributes, 0)));
         return name != null && placement.wanted()
-                ? new DeclaredTopic(section.location(), key, attributes, tags, subscriptions)
+                ? new DeclaredTopic(
+                        section.location(),
+                        section.location(TopicAttributes.POLICY),
+                        key,
+                        attributes,
+                        tags,
+                        subscriptions)
                 : null;
     }
 

@@ -87,6 +87,11 @@ public final class TopicDefinitions {
         return of(stored, definition.tags());
     }
 
+    /** Returns an attribute to its default. */
+    public static TopicDefinition without(TopicDefinition definition, String name) {
+        return with(definition, name, null);
+    }
+
     /** Stores a value without a check; null removes it. */
     static TopicDefinition with(TopicDefinition definition, String name, @Nullable String value) {
         Map<String, String> stored = new HashMap<>(definition.attributes());

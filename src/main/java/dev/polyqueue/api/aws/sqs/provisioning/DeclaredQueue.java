@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.DeclaredPolicies;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
@@ -12,6 +13,8 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.Edits;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * be.
  *
  * @param redriveLocation where the file names the dead-letter queue
+ * @param policyLocation where the policy is declared, which may be in another template
  * @param attributes the checked attributes
  * @param destinations the queues that messages are copied and moved to
  * @param tags the declared tags. A file adds them to the existing ones; a console request replaces those
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 record DeclaredQueue(
         Location location,
         Location redriveLocation,
+        Location policyLocation,
         QueueKey key,
         QueueKind kind,
         Map<QueueAttribute, String> attributes,
@@ -41,6 +46,54 @@ record DeclaredQueue(
     @Override
     public String title() {
         return "SQS queue " + key.name();
+    }
+
+    @Override
+    public DeclarationId id() {
+        return DeclarationId.of("sqs-queue", key.account(), key.region(), key.name());
+    }
+
+    @Override
+    public Map<String, Object> values() {
+        Map<String, Object> values = new HashMap<>();
+        attributes.forEach((attribute, text) ->
+                values.put(attribute.wireName(), DeclaredPolicies.parseIfPolicy(attribute.wireName(), text)));
+        destinationNames().forEach((forwarding, name) -> values.put(forwarding.key(), name));
+        tags.forEach((tag, value) -> values.put(Edits.tagKey(tag), value));
+        return values;
+    }
+
+    @Override
+    public String fileOf(String name) {
+        return (name.equals(QueueAttribute.POLICY.wireName()) ? policyLocation : location).file();
+    }
+
+    /** A copy that declares the defaults of the removed attributes and destinations. */
+    DeclaredQueue withDefaultsFor(Edits edits) {
+        if (edits.removed().isEmpty()) {
+            return this;
+        }
+        Map<QueueAttribute, String> ofNewQueue = QueueAttributes.ofNewQueue(kind, attributes);
+        Map<QueueAttribute, String> all = new EnumMap<>(QueueAttribute.class);
+        for (QueueAttribute attribute : QueueAttribute.values()) {
+            if (attributes.containsKey(attribute) || isEdited(attribute, edits)) {
+                all.put(attribute, attributes.getOrDefault(attribute, ofNewQueue.getOrDefault(attribute, "")));
+            }
+        }
+        Map<Forwarding, Destination> targets = new HashMap<>(destinations);
+        for (Forwarding forwarding : Forwarding.values()) {
+            if (edits.removed().contains(forwarding.key())) {
+                targets.put(forwarding, new Destination(location, ""));
+            }
+        }
+        return new DeclaredQueue(location, redriveLocation, policyLocation, key, kind, all, targets, tags);
+    }
+
+    /** Setting a KMS key has turned off SQS's own encryption, so removing the key resets both. */
+    static boolean isEdited(QueueAttribute attribute, Edits edits) {
+        return edits.touches(attribute.wireName())
+                || (attribute == QueueAttribute.SQS_MANAGED_SSE_ENABLED
+                        && edits.removed().contains(QueueAttribute.KMS_MASTER_KEY_ID.wireName()));
     }
 
     /** The dead-letter queue, or null for none. */

@@ -113,7 +113,15 @@ final class QueueReader {
     private DeclaredQueue readAttributes() {
         Location redriveLocation =
                 section.location(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
-        return new DeclaredQueue(section.location(), redriveLocation, key, kind, attributes(), destinations(), tags());
+        return new DeclaredQueue(
+                section.location(),
+                redriveLocation,
+                section.location(QueueAttribute.POLICY.wireName()),
+                key,
+                kind,
+                attributes(),
+                destinations(),
+                tags());
     }
 
     private boolean isValidName(String name) {

@@ -1,16 +1,12 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
-import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
-import dev.polyqueue.api.aws.sqs.queue.Tags;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.yaml.Problems;
@@ -19,13 +15,14 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileChanges;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,23 +97,36 @@ public final class SqsSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, Problems problems) {
-            references.check(engine.queues(), problems);
+        public Stream<Declared> objects() {
+            return queues.stream().filter(queue -> owns(queue.key())).map(Declared.class::cast);
+        }
+
+        @Override
+        public void check(EngineServices engine, FileChanges changes, Problems problems) {
+            Map<QueueKey, DeclaredQueue> edited = new LinkedHashMap<>(references.queues());
+            edited.replaceAll((key, queue) -> withDefaults(queue, changes));
+            new References(edited).check(engine.queues(), problems);
             for (DeclaredQueue queue : queues) {
                 engine.queues()
                         .find(queue.key())
                         .filter(present -> !external.contains(queue.key()))
-                        .ifPresent(present -> problems.check(queue.location(), AwsException.class, () -> {
-                            Tags.added(queue.key(), present.definition(), queue.tags());
-                            QueueAttributes.changed(present, present.definition(), queue.attributes());
-                        }));
+                        .ifPresent(present -> problems.check(
+                                queue.location(),
+                                AwsException.class,
+                                () -> new QueueChange(queue, present, changes.editsOf(queue))
+                                        .applyTo(present.definition())));
             }
         }
 
+        private DeclaredQueue withDefaults(DeclaredQueue queue, FileChanges changes) {
+            return external.contains(queue.key()) ? queue : queue.withDefaultsFor(changes.editsOf(queue));
+        }
+
         @Override
-        public Optional<Duration> visibilityTimeout(EngineServices engine, QueueKey key) {
+        public Optional<Duration> visibilityTimeout(EngineServices engine, FileChanges changes, QueueKey key) {
             return Optional.ofNullable(references.queues().get(key)).map(queue -> {
-                Map<QueueAttribute, String> declared = new HashMap<>(queue.attributes());
+                Map<QueueAttribute, String> declared =
+                        new HashMap<>(withDefaults(queue, changes).attributes());
                 declared.keySet().retainAll(List.of(QueueAttribute.VISIBILITY_TIMEOUT));
                 return engine.queues()
                         .find(key)
@@ -131,80 +141,29 @@ public final class SqsSection implements ApiSection {
         @Override
         public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             for (DeclaredQueue queue : queues) {
-                problems.check(queue.location(), AwsException.class, () -> apply(queue, engine.queues(), reconciler));
+                problems.check(queue.location(), AwsException.class, () -> apply(queue, engine, reconciler));
             }
         }
 
-        private void apply(DeclaredQueue queue, QueueService queues, Reconciler reconciler) {
-            boolean isExternal = external.contains(queue.key());
-            Queue applied = reconciler.reconcile(
+        private void apply(DeclaredQueue queue, EngineServices engine, Reconciler reconciler) {
+            QueueService service = engine.queues();
+            reconciler.reconcile(
                     queue,
-                    () -> queues.find(queue.key()),
+                    () -> service.find(queue.key()),
                     () -> {
-                        queue.checkDeadLetterQueue(DeadLetterCandidate.in(queues));
-                        return queues.create(queue.draft());
+                        queue.checkDeadLetterQueue(DeadLetterCandidate.in(service));
+                        return service.create(queue.draft());
                     },
-                    present -> isExternal
+                    (present, edits) -> external.contains(queue.key())
                             ? new Change<>(List.of(), () -> Optional.of(present))
-                            : change(queue, present, queues),
+                            : change(queue, present, edits, engine),
                     AwsError.SERVICE_UNAVAILABLE::exception);
-            if (!isExternal
-                    && applied.settings().redrive() != null
-                    && !queue.attributes().containsKey(QueueAttribute.REDRIVE_POLICY)) {
-                reconciler.noteUndeclared(
-                        queue,
-                        "a dead-letter policy",
-                        "set RedrivePolicy: \"\" in a YAML queue file or with SetQueueAttributes");
-            }
         }
 
-        /** Differences are described like {@code VisibilityTimeout 30 -> 60}. */
-        private static Change<Queue> change(DeclaredQueue queue, Queue present, QueueService queues) {
-            List<String> differences = new ArrayList<>();
-            Map<QueueAttribute, String> values = QueueAttributes.of(present);
-            Map<QueueAttribute, String> attributes = new EnumMap<>(QueueAttribute.class);
-            QueueAttributes.differences(queue.attributes(), present).forEach(attribute -> {
-                String wanted = queue.attributes().getOrDefault(attribute, "");
-                attributes.put(attribute, wanted);
-                differences.add(difference(attribute.wireName(), values.get(attribute), wanted)
-                        + (attribute == QueueAttribute.DEDUPLICATION_SCOPE
-                                ? " (takes effect only for new queues)"
-                                : ""));
-            });
-            // What a file declares depends on no key, and setting the policy again removes its owner
-            String redrivePolicy = queue.attributes().get(QueueAttribute.REDRIVE_POLICY);
-            if (redrivePolicy != null && OwnerResolver.has(present.definition().attributes())) {
-                attributes.put(QueueAttribute.REDRIVE_POLICY, redrivePolicy);
-                differences.add("RedrivePolicy no longer depends on a key");
-            }
-            Map<Forwarding, String> forwarded = Forwarding.of(present.definition());
-            Map<Forwarding, String> destinations = queue.destinationNames();
-            destinations
-                    .entrySet()
-                    .removeIf(wanted -> wanted.getValue().equals(forwarded.getOrDefault(wanted.getKey(), "")));
-            destinations.forEach((forwarding, name) ->
-                    differences.add(difference(forwarding.key(), forwarded.get(forwarding), name)));
-            Map<String, String> tagged = present.definition().tags();
-            Map<String, String> tags = new LinkedHashMap<>(queue.tags());
-            tags.entrySet().removeAll(tagged.entrySet());
-            tags.forEach((key, value) -> differences.add(difference("tag " + key, tagged.get(key), value)));
-            return new Change<>(differences, () -> {
-                if (attributes.containsKey(QueueAttribute.REDRIVE_POLICY)) {
-                    queue.checkDeadLetterQueue(DeadLetterCandidate.in(queues));
-                }
-                return queues.change(queue.key(), definition -> {
-                    QueueDefinition changed = QueueAttributes.changed(present, definition, attributes);
-                    return Tags.added(queue.key(), Forwarding.changed(changed, destinations), tags);
-                });
-            });
-        }
-
-        private static String difference(String name, @Nullable String before, String after) {
-            return name + " " + shown(before) + " -> " + shown(after);
-        }
-
-        private static String shown(@Nullable String value) {
-            return value == null || value.isEmpty() ? "(none)" : value;
+        private static Change<Queue> change(DeclaredQueue queue, Queue present, Edits edits, EngineServices engine) {
+            String retention = QueueAttribute.MESSAGE_RETENTION_PERIOD.wireName();
+            Edits safe = edits.keepingMessages(retention, present, queue.draft().definition(), engine);
+            return new QueueChange(queue, present, safe).in(engine.queues());
         }
     }
 }

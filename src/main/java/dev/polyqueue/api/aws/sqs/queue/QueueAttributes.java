@@ -140,6 +140,11 @@ public final class QueueAttributes {
     /** The definition of a new queue: the given attributes, and the defaults for all others. */
     public static QueueDefinition newQueue(
             QueueKind kind, Map<QueueAttribute, String> checked, Map<String, String> tags) {
+        return definition(ofNewQueue(kind, checked), tags);
+    }
+
+    /** The attributes of a new queue: the given ones, and the defaults for all others. */
+    public static Map<QueueAttribute, String> ofNewQueue(QueueKind kind, Map<QueueAttribute, String> checked) {
         Map<QueueAttribute, String> defaults = new EnumMap<>(QueueAttribute.class);
         for (QueueAttribute attribute : QueueAttribute.values()) {
             String value = attribute.defaultValue();
@@ -147,7 +152,7 @@ public final class QueueAttributes {
                 defaults.put(attribute, value);
             }
         }
-        return definition(apply(defaults, checked), tags);
+        return apply(defaults, checked);
     }
 
     /**

@@ -1,0 +1,35 @@
+package dev.polyqueue.provisioning;
+
+import java.util.List;
+
+/**
+ * Identifies a declared object in all files and accounts. IDs are stored, so their format must not change.
+ *
+ * @param text the kind and the names, separated by spaces, and then a slash and a child's name, if it is one
+ */
+public record DeclarationId(String text) {
+
+    /** @param names without spaces or slashes */
+    public static DeclarationId of(String kind, String... names) {
+        return new DeclarationId(kind + " " + String.join(" ", names));
+    }
+
+    /** The ID of something that belongs to this object, such as a topic's subscription. */
+    public DeclarationId child(String name) {
+        return new DeclarationId(text + "/" + name);
+    }
+
+    /** The object that this one belongs to, or else this one. */
+    DeclarationId root() {
+        return new DeclarationId(text.split("/", 2)[0]);
+    }
+
+    boolean isChildOf(String kind) {
+        return text.startsWith(kind + " ") && text.contains("/");
+    }
+
+    /** The names that follow the kind. A child's own name is the last. */
+    public List<String> names() {
+        return List.of(text.substring(text.indexOf(' ') + 1).split("[ /]", -1));
+    }
+}

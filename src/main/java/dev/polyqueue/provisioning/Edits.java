@@ -1,0 +1,125 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.service.MessageService;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a declaration has changed since it was last applied. An existing object gets only these changes.
+ *
+ * @param changed the keys whose declared values are set
+ * @param removed the keys that return to their defaults
+ * @param basis what the declaration was compared with
+ * @param sparesMessages whether a shorter retention may be a leftover instead of somebody's decision
+ */
+public record Edits(Set<String> changed, Set<String> removed, Basis basis, boolean sparesMessages) {
+
+    private static final String TAG = "tag ";
+
+    enum Basis {
+        NOTHING,
+        OTHER_FILE,
+        OWN_FILE
+    }
+
+    public Edits {
+        changed = Set.copyOf(changed);
+        removed = Collections.unmodifiableSet(new TreeSet<>(removed));
+    }
+
+    /** Selects all declared values and nothing else, to compare an object with its declaration. */
+    public static Edits all(Declared declared) {
+        return new Edits(declared.values().keySet(), Set.of(), Basis.OWN_FILE, false);
+    }
+
+    /** The key of a tag, for an API in which declared tags are added to the others. */
+    public static String tagKey(String tag) {
+        return TAG + tag;
+    }
+
+    /** Whether no file is known to have declared the object before. */
+    public boolean isUnrecorded() {
+        return basis == Basis.NOTHING;
+    }
+
+    /** Whether somebody has edited the key's value, as opposed to declaring the object in a new file. */
+    public boolean changedInOwnFile(String key) {
+        return basis == Basis.OWN_FILE && changed.contains(key);
+    }
+
+    /** Whether the key is changed or removed. */
+    public boolean touches(String key) {
+        return changed.contains(key) || removed.contains(key);
+    }
+
+    /**
+     * The defaults of the removed keys, followed by the changed values.
+     *
+     * @param defaults returns null for a key that it does not handle
+     */
+    public <V> Map<String, V> select(Map<String, V> declared, Function<String, @Nullable V> defaults) {
+        Map<String, V> selected = new LinkedHashMap<>();
+        for (String key : removed) {
+            V value = defaults.apply(key);
+            if (value != null) {
+                selected.put(key, value);
+            }
+        }
+        declared.forEach((key, value) -> {
+            if (changed.contains(key)) {
+                selected.put(key, value);
+            }
+        });
+        return selected;
+    }
+
+    /** An object's tags after these edits, if each tag has its own {@link #tagKey}. */
+    public Map<String, String> applyToTags(Map<String, String> present, Map<String, String> declared) {
+        Map<String, String> tags = new HashMap<>(present);
+        tags.keySet().removeIf(tag -> removed.contains(tagKey(tag)));
+        declared.forEach((tag, value) -> {
+            if (changed.contains(tagKey(tag))) {
+                tags.put(tag, value);
+            }
+        });
+        return tags;
+    }
+
+    /**
+     * Leaves out the retention if shortening it would delete messages that nobody has decided to give up.
+     *
+     * @param key the retention's key
+     * @param declared the definition that the queue would get if it were new
+     */
+    public Edits keepingMessages(String key, Queue present, QueueDefinition declared, EngineServices engine) {
+        boolean shortens = touches(key)
+                && declared.settings().retention().compareTo(present.settings().retention()) < 0;
+        return shortens && (removed.contains(key) || (sparesMessages && hasMessages(present, engine)))
+                ? new Edits(without(changed, key), without(removed, key), basis, sparesMessages)
+                : this;
+    }
+
+    private static boolean hasMessages(Queue queue, EngineServices engine) {
+        return !engine.beans()
+                .getBean(MessageService.class)
+                .counts(queue, queue.primary())
+                .equals(MessageCounts.NONE);
+    }
+
+    private static Set<String> without(Set<String> keys, String key) {
+        Set<String> rest = new TreeSet<>(keys);
+        rest.remove(key);
+        return rest;
+    }
+}

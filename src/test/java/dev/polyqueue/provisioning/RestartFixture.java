@@ -1,0 +1,74 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** Gives each test an empty server, on which it can repeat what a start does with queue files. */
+@ExtendWith(OutputCaptureExtension.class)
+@ResourceLock(Resources.SYSTEM_OUT)
+@Execution(ExecutionMode.SAME_THREAD)
+@UsesExclusiveServer
+@Slow
+abstract class RestartFixture {
+
+    static final String DIFFERS = "differs from its declaration";
+
+    final TestServer server = SharedServer.EXCLUSIVE.get();
+
+    @TempDir
+    Path folder;
+
+    private CapturedOutput output;
+
+    @BeforeEach
+    void begin(CapturedOutput captured) {
+        output = captured;
+        emptyServer();
+    }
+
+    void emptyServer() {
+        Http.send(Http.request(server.url() + "/_polyqueue/accounts/default")
+                .header("Content-Type", "application/json")
+                .DELETE());
+        forgetRecords();
+    }
+
+    void forgetRecords() {
+        server.database().jdbc().update("DELETE FROM applied_file");
+    }
+
+    Path file(String name, String text) {
+        return QueueFileFixture.file(folder, name, text);
+    }
+
+    /** Starts with this text in {@code q.yaml}, and returns what that has logged. */
+    String start(String text) {
+        return startWith(file("q.yaml", text));
+    }
+
+    String startWith(Object... files) {
+        int before = output.length();
+        QueueFileFixture.restart(server, Stream.of(files).map(Object::toString).collect(Collectors.joining(",")));
+        return output.toString().substring(before);
+    }
+
+    /** Everything in the default accounts, as a queue file. */
+    String state() {
+        return Http.get(server.url() + "/_polyqueue/queue-file").body();
+    }
+}
