@@ -2169,7 +2169,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2189,7 +2189,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2238,7 +2238,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2258,7 +2258,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2307,7 +2307,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2327,7 +2327,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2361,7 +2361,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2381,7 +2381,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2434,7 +2434,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2454,7 +2454,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2488,7 +2488,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2508,7 +2508,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2545,7 +2545,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2565,7 +2565,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2595,7 +2595,7 @@ paths:
         example: headlines
       - name: api
         in: query
-        description: "`SNS`, the default, or `MNS`"
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -2615,7 +2615,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "Default: the API's default"
+        description: "Default: the API's default, or else the one that has the topic"
         required: false
         schema:
           type:
@@ -3265,7 +3265,7 @@ components:
           description: Its position in the sequence of all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended` (its timeout was changed to any value but 0), `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint or queue that discards a duplicate), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended` (its timeout was changed to any value but 0), `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time

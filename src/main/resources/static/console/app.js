@@ -4,7 +4,7 @@ import { connect, server } from './api.js';
 import { Action, PageNotices } from './change.js';
 import { ClockNotice } from './clock-notice.js';
 import { DiagramScreen } from './diagram.js';
-import { ask } from './dialog.js';
+import { leaveDraft } from './dialog.js';
 import { tags } from './elements.js';
 import { drafts } from './form.js';
 import { moveByKeys, showShortcuts } from './keys.js';
@@ -77,15 +77,9 @@ class App extends Component {
       return;
     }
     history.replaceState(null, '', oldURL);
-    ask({
-      title: 'Discard your draft?',
-      text: 'What you have entered has not been sent or saved.',
-      action: 'Discard',
-      isDangerous: true,
-      run: () => {
-        drafts.clear();
-        location.replace(newURL);
-      },
+    leaveDraft(() => {
+      drafts.clear();
+      location.replace(newURL);
     });
   };
 

@@ -85,7 +85,7 @@ async function repeatWarning(api, criteria, keys) {
  * @param criteria as the server names them
  * @param {string[]} [keys] limits it to these messages
  */
-export async function redriveWarning({ api, queue, group }, criteria, keys) {
+async function redriveWarning({ api, queue, group }, criteria, keys) {
   const owner = ownerOf(queue, group);
   const disabled =
     group.deadLettersOf &&

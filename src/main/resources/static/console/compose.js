@@ -95,13 +95,16 @@ class ComposeForm extends Component {
   }
 
   initialState() {
-    const { queue, group, original } = this.props;
-    const { body = '', attributes = [], deadLetterSource } = original ?? {};
+    const { queue, group, original, clock } = this.props;
+    const { body = '', attributes = [], deadLetterSource, state, visibleAt } = original ?? {};
+    const delay =
+      state === 'delayed' ? Math.max(0, Math.floor((Date.parse(visibleAt) - clock.now()) / 1000)) : undefined;
     const text = queue.api !== 'MNS' ? undefined : original ? decoded(body) : '';
     const isDead = Boolean(original && (deadLetterSource || group.deadLettersOf));
     return {
       ...Object.fromEntries(queue.messageFields.map((name) => [name, original?.[name]])),
       ...this.ids(),
+      delay,
       body: text ?? body,
       isEncoded: text !== undefined,
       attributes,

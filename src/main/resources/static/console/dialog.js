@@ -1,7 +1,7 @@
 import { Component, h, render } from './preact.module.js';
 import { ignoreSecondClick } from './change.js';
 import { tags } from './elements.js';
-import { Form } from './form.js';
+import { drafts, Form } from './form.js';
 import { Query } from './query.js';
 
 /** @import { ComponentChildren } from './preact.module.js' */
@@ -30,6 +30,16 @@ const { dialog, h2, input, label, p, strong } = tags;
  */
 export function ask(question) {
   showDialog('question', (close) => h(Question, { ...question, close }));
+}
+
+/**
+ * Closes a form, but asks first if it has input that has not been sent.
+ *
+ * @param {() => void} run
+ */
+export function leaveDraft(run) {
+  const text = 'What you have entered has not been sent or saved.';
+  drafts.size > 0 ? ask({ title: 'Discard your draft?', text, action: 'Discard', isDangerous: true, run }) : run();
 }
 
 /**

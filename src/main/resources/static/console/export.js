@@ -3,6 +3,7 @@ import { count, messages } from './format.js';
 import { sessionHeaders } from './session.js';
 
 const NEWLINE = 10;
+const ERROR_BYTES = 1000;
 /** How long the browser has to start saving a file, in milliseconds. */
 const SAVING = 60_000;
 
@@ -15,6 +16,11 @@ const SAVING = 60_000;
  */
 export async function exportTicked({ queue, report }, link, ticked) {
   const file = await exchange(link, { headers: sessionHeaders() });
+  // Only the last line can say that the server failed halfway
+  const [failure] = (await file.slice(-ERROR_BYTES).text()).match(/^{"error":.*/m) ?? [];
+  if (failure) {
+    throw new Error(JSON.parse(failure).error);
+  }
   const lines = await countLines(file);
   if (lines > 0) {
     const href = URL.createObjectURL(file);

@@ -81,7 +81,10 @@ export class FaultsSection extends Component {
           ),
           tbody(faults.map((fault) => this.row(fault))),
         ),
-      !server.readOnly && this.form(),
+      !server.readOnly && [
+        this.form(),
+        p({ class: 'note' }, 'A fault that you add here ends after an hour at the latest.'),
+      ],
     );
   }
 

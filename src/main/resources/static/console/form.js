@@ -17,7 +17,6 @@ addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefa
  * @property {string} action what the button says
  * @property {() => void} [done] called after a success
  * @property {() => void} [cancel] closes the form, if it can be closed
- * @property {string} [cancelLabel]
  * @property {string} [kind] a CSS class. A form of one line, `inline` or `sentence`, is emptied after a success
  * @property {Record<string, string>} [labels] the fields' labels, by the names that the server's errors use
  * @property {boolean} [disabled]
@@ -70,7 +69,7 @@ export class Form extends Component {
   };
 
   render() {
-    const { children, action, cancel, cancelLabel = 'Cancel', kind, disabled, isDangerous, outcome } = this.props;
+    const { children, action, cancel, kind, disabled, isDangerous, outcome } = this.props;
     const { failure, isBusy } = this.change;
     return form(
       {
@@ -83,7 +82,7 @@ export class Form extends Component {
       children,
       p(
         { class: 'actions' },
-        cancel && button({ type: 'button', onClick: this.cancel }, cancelLabel),
+        cancel && button({ type: 'button', onClick: this.cancel }, 'Cancel'),
         button(
           {
             type: 'submit',

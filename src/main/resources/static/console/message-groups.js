@@ -128,6 +128,10 @@ export class MessageGroupsScreen extends Component {
                 ),
               ],
         ),
+      order === 'received' &&
+        groups?.length >= PAGE &&
+        total > PAGE &&
+        p({ class: 'progress' }, `This order shows only the first ${PAGE} ${many}. Search to find others.`),
       next && button({ type: 'button', class: 'more', onClick: this.groups.more }, 'Show more'),
     );
   }

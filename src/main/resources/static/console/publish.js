@@ -1,5 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { get } from './api.js';
+import { leaveDraft } from './dialog.js';
 import { tags } from './elements.js';
 import { eventName } from './entries.js';
 import { Form } from './form.js';
@@ -8,7 +9,7 @@ import { Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
-const { a, code, div, h2, input, label, li, ol, p, section, small } = tags;
+const { a, button, code, div, h2, input, label, li, ol, p, section, small } = tags;
 
 const MAX_NAMED = 10;
 const ATTRIBUTE_TYPES = {
@@ -87,8 +88,7 @@ export class PublishForm extends Component {
           action: 'Publish',
           labels: MESSAGE_LABELS,
           submit: this.publish,
-          cancel: close,
-          cancelLabel: 'Close',
+          outcome: button({ type: 'button', onClick: () => leaveDraft(close) }, 'Close'),
         },
         h2('Publish a message'),
         label(

@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { Activity } from './activity.js';
 import { QueueApi, server } from './api.js';
-import { actOnAll, redriveWarning, TaskNotice } from './bulk.js';
+import { actOnAll, TaskNotice } from './bulk.js';
 import { CausesScreen } from './causes.js';
 import { Action } from './change.js';
 import { queueAddress } from './command.js';
@@ -379,7 +379,12 @@ export class QueueScreen extends Component {
     ask({
       title: `Delete ${queue.name}?`,
       text: `This deletes the queue and all its messages${included}.`,
-      warning: queue.sources.length > 0 && `It is the dead-letter queue of ${queue.sources.join(', ')}.`,
+      warning: [
+        queue.sources.length > 0 && `It is the dead-letter queue of ${queue.sources.join(', ')}.`,
+        queue.mappings.length > 0 && `It triggers ${queue.mappings.map((each) => each.function).join(', ')}.`,
+      ]
+        .filter(Boolean)
+        .join(' '),
       name: queue.name,
       action: 'Delete',
       run: async () => {
@@ -390,22 +395,8 @@ export class QueueScreen extends Component {
   };
 
   redrive = () => {
-    const queue = this.details.data;
-    const place = { api: this.api, queue, group: this.group(), report: this.report };
-    if (queue.sources.length === 0) {
-      actOnAll(place, 'redrive', {}, ''); // the API's own redrive needs a policy
-      return;
-    }
-    const target = queue.sources.length === 1 ? queue.sources[0] : `their source queues (${queue.sources.join(', ')})`;
-    ask({
-      title: 'Redrive all dead letters?',
-      text:
-        `This returns ${messages(queue.visible)} to ${target},` +
-        ' including any that are not shown here. Consumers can then receive them again.',
-      lookUp: async () => ({ warning: await redriveWarning(place, {}) }),
-      action: 'Redrive',
-      run: () => this.api.request('POST', '/redrive'),
-    });
+    const place = { api: this.api, queue: this.details.data, group: this.group(), report: this.report };
+    actOnAll(place, 'redrive', { state: 'visible' }, ' that are visible, including any that are not shown here');
   };
 }
 

@@ -17,10 +17,10 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /** Determines the API and the action of a request: once, after its body has been read and before Spring Security. */
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
-    /** Health checks need no slot: only a few wait at a time, and a busy server must not look dead. */
     private static final String TOO_LARGE = "The body must not be larger than " + (ApiRequest.MAX_BODY_BYTES >> 20)
             + " MiB. To import a larger file, send it in parts (split -l 1000 FILE) or use the console, which does that";
 
+    /** Health checks need no slot: only a few wait at a time, and a busy server must not look dead. */
     private static final Pattern HEALTH = Pattern.compile("/health|/actuator/health(/\\w+)?");
 
     private final Supplier<ApiRouter> router;

@@ -77,6 +77,22 @@ class ActionScopeBrowserIT {
     }
 
     @Test
+    void redriveAllReturnsOnlyTheDeadLettersThatItsDialogCounted() {
+        String queue = client.createDeadLetters("orders", "failed", "counted");
+        pages.open(client.pathOf("failed"));
+        pages.press("Redrive all");
+        pages.seeText("Redrive 1 message to orders?");
+        client.send(queue, "later");
+        client.deadLetterAll(queue, "failed", 2);
+
+        pages.press("Redrive");
+
+        pages.seeText("Returned 1 message.");
+        assertThat(client.bodies("orders")).containsExactly("counted");
+        assertThat(client.bodies("failed")).containsExactly("later");
+    }
+
+    @Test
     void skipNamesTheBatchThatBlocksAGroupAndFreesIt() {
         String queue = client.createFifoQueue("orders.fifo", "a1", "a2", "a3", "a4");
         client.receive(queue, 3);

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
 
 /** The console in a browser if it is read-only, or has no test tools. */
 @Slow
@@ -28,7 +29,14 @@ class ConsoleAccessBrowserIT {
             pages.fill("Name", TestUsers.OPERATOR);
             pages.fill("Password", TestUsers.PASSWORD);
             pages.picture("login");
+            PageRequests login = new PageRequests(pages);
+            login.fail("POST");
             pages.press("Log in");
+            pages.seeText(PageRequests.FAILURE);
+            login.recover();
+            new Actions(pages.browser.driver())
+                    .doubleClick(pages.see(By.tagName("button")))
+                    .perform();
             pages.seeText("Hello");
             pages.press("Purge");
             pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);
@@ -64,6 +72,14 @@ class ConsoleAccessBrowserIT {
             pages.open("test");
             pages.seeText("The test tools are off");
             pages.picture("test-off");
+
+            PageRequests logout = new PageRequests(pages);
+            logout.fail("POST");
+            new Actions(pages.browser.driver())
+                    .doubleClick(pages.see(By.cssSelector(".user button")))
+                    .perform();
+            pages.seeText("you may still be logged in");
+            assertThat(logout.writes()).hasSize(1);
         }
     }
 

@@ -36,7 +36,7 @@ class EveryChangeBrowserIT {
 
     private static final Path CONSOLE = Path.of("src/main/resources/static/console");
     private static final Pattern WRITE = Pattern.compile("\\w+\\(\\s*'(POST|PUT|PATCH|DELETE)'");
-    /** The last two log in and out, which {@code LoginIT} covers. */
+    /** The last two log in and out, which {@code ConsoleAccessBrowserIT} walks. */
     private static final Set<String> MAY_FETCH = Set.of("api.js", "login.js", "session.js");
     /** Enough for a task that handles one message per second to outlast a test. */
     private static final int MANY = 500;

@@ -92,6 +92,36 @@ class NamesIT {
                 .isEqualTo(204);
     }
 
+    private String topics(String method, String path, String body) {
+        String account = (path.contains("?") ? "&" : "?") + "account=" + client.account;
+        return client.sendJson(method, "/_polyqueue/topics" + path + account, body)
+                .body();
+    }
+
+    @Test
+    void aTopicIsFoundByItsNameInAnyApiAndRegion() {
+        topics("POST", "?api=MNS", "{\"name\":\"news\"}");
+        assertThat(client.read("/topics/news").at("/api").asString()).isEqualTo("MNS");
+        assertThat(topics("GET", "/news?api=SNS", "")).contains("There is no topic named news");
+        assertThat(topics("GET", "/new", "")).contains("There is no topic named new");
+
+        topics("POST", "?api=SNS&region=eu-west-1", "{\"name\":\"news\"}");
+        assertThat(topics("DELETE", "/news", "")).contains("news?api=MNS", "news?api=SNS", "region=eu-west-1");
+    }
+
+    @Test
+    void aSubscriptionIsFoundByTheNameOfItsQueue() {
+        client.createQueue("web");
+        topics("POST", "?api=SNS", "{\"name\":\"news\"}");
+        topics("POST", "/news/subscriptions", "{\"queue\":\"web\"}");
+        assertThat(topics("DELETE", "/news/subscriptions/shop", "")).contains("no subscription named shop");
+        assertThat(client.read("/topics/news").at("/subscriptions")).hasSize(1);
+
+        topics("DELETE", "/news/subscriptions/web", "");
+
+        assertThat(client.read("/topics/news").at("/subscriptions")).isEmpty();
+    }
+
     @Test
     void aFilterIsTriedOnTheMessagesOfEveryGroup() {
         assertThat(client.get("/orders/filter?filter=" + ConsoleClient.encode(":a = 1"))

@@ -90,6 +90,20 @@ class ResendBrowserIT {
     }
 
     @Test
+    void aDelayedMessageKeepsItsRemainingDelay() {
+        String queue = client.createQueue("orders");
+        client.sqs.sendMessage(
+                request -> request.queueUrl(queue).messageBody("later").delaySeconds(900));
+        openMessage("orders");
+
+        edit();
+        pages.press("Send");
+
+        pages.seeText("Sent.");
+        assertThat(client.listed("state", "/orders/messages")).containsExactly("delayed", "delayed");
+    }
+
+    @Test
     void aFifoMessageIsSaidToLoseItsPlace() {
         client.createFifoQueue("orders.fifo", "a1", "a2");
         openMessage("orders.fifo");
@@ -136,6 +150,12 @@ class ResendBrowserIT {
         for (Message message : client.receive(queue, 3)) {
             client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(message.receiptHandle()));
         }
+
+        PageRequests requests = new PageRequests(pages);
+        requests.fail("/export");
+        pages.press("Export");
+        pages.seeText("“Export” failed.");
+        requests.recover();
 
         String file = pages.download("Export");
 

@@ -94,6 +94,13 @@ class TrueStatementsBrowserIT {
         pages.press("Delete queue");
 
         pages.seeText("It is the dead-letter queue of orders.");
+
+        pages.see(By.cssSelector("dialog input")).sendKeys("failed");
+        pages.press("Delete");
+        pages.see(By.linkText("orders"));
+        pages.open("diagram?account=" + client.account);
+        pages.seeText("The queue does not exist");
+        pages.picture("diagram-missing-queue");
     }
 
     @Test
@@ -113,6 +120,11 @@ class TrueStatementsBrowserIT {
 
         pages.seeText("Deduplicated");
         assertThat(sns.bodies(queue)).containsExactly("same");
+
+        pages.fill("Body", "draft");
+        pages.press("Close");
+        pages.press("Discard");
+        pages.seeNoText("Publish a message");
     }
 
     @Test

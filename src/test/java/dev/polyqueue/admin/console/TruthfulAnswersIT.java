@@ -98,6 +98,39 @@ class TruthfulAnswersIT {
     }
 
     @Test
+    void aTopicsPageSaysThatASubscribedQueueIsGone() {
+        String queue = sns.queue();
+        sns.subscribe(sns.topic("news", Map.of()), "sqs", queue, Map.of());
+        assertThat(client.read("/topics/news").findValues("note")).isEmpty();
+
+        sns.deleteQueue(queue);
+
+        assertThat(client.read("/topics/news").at("/subscriptions/0/note").asString(""))
+                .contains("does not exist");
+    }
+
+    @Test
+    void theDiagramShowsADeadLetterQueueThatIsGone() {
+        client.createDeadLetters("orders", "failed");
+        assertThat(client.read("/diagram").findValues("failure")).isEmpty();
+
+        client.status("DELETE", "/failed");
+
+        assertThat(client.read("/diagram").at("/edges/0/failure").asString("")).contains("does not exist");
+    }
+
+    @Test
+    void aSubscriptionThatExistsIsRefused() {
+        client.declare("mns: {queues: [{name: web}], topics: [{name: news}]}");
+        String path = "/_polyqueue/topics/news/subscriptions?api=MNS&account=" + client.account;
+        String body = "{\"name\": \"to-web\", \"Endpoint\": \"acs:mns:%s:%s:queues/web\"}"
+                .formatted(client.get("/web").at("/region").asString(), client.account);
+        assertThat(client.sendJson("POST", path, body).statusCode()).isEqualTo(204);
+
+        assertThat(client.sendJson("POST", path, body).body()).contains("already exists");
+    }
+
+    @Test
     void aMessageThatMatchedNoSubscriptionIsAProblem() {
         String topic = sns.topic();
         sns.subscribe(topic, "sqs", sns.queue(), Map.of("FilterPolicy", "{\"color\":[\"red\"]}"));

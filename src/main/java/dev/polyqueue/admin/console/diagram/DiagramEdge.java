@@ -41,6 +41,10 @@ record DiagramEdge(
         MOVE_TO
     }
 
+    DiagramEdge withFailure(String reason) {
+        return new DiagramEdge(from, to, kind, filter, maxReceiveCount, reason, enabled);
+    }
+
     static DiagramEdge subscription(String from, String to, @Nullable String filter, @Nullable String failure) {
         return new DiagramEdge(from, to, Kind.SUBSCRIPTION, filter, null, failure, null);
     }

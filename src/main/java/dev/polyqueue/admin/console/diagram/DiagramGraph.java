@@ -70,7 +70,7 @@ final class DiagramGraph {
 
     /** @param counter counts the messages of consumer groups, by their IDs */
     Diagram diagram(String search, Function<List<Group>, Map<Integer, MessageCounts>> counter) {
-        edges.removeIf(edge -> !vertices.containsKey(edge.to())); // to a queue that was deleted
+        edges.removeIf(edge -> !vertices.containsKey(edge.to())); // to an account that is not shown
         Set<String> selected = select(search.toLowerCase(Locale.ROOT));
         Set<String> shown = selected.stream().limit(MAX_NODES).collect(Collectors.toCollection(TreeSet::new));
         List<Vertex> nodes = shown.stream()

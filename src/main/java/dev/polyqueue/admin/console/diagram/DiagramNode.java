@@ -106,10 +106,18 @@ record DiagramNode(
     }
 
     static DiagramNode ofFunction(String id, String name, QueueKey queue, @Nullable String endpoint) {
+        return of(id, Kind.FUNCTION, name, queue, endpoint);
+    }
+
+    static DiagramNode ofMissingQueue(String id, QueueKey queue) {
+        return of(id, Kind.QUEUE, queue.name(), queue, null);
+    }
+
+    private static DiagramNode of(String id, Kind kind, String name, QueueKey queue, @Nullable String endpoint) {
         String api = queue.provider().queueApi().name();
         return new DiagramNode(
                 id,
-                Kind.FUNCTION,
+                kind,
                 name,
                 api,
                 queue.account(),

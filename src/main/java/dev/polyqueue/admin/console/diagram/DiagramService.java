@@ -28,8 +28,10 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -72,10 +74,10 @@ class DiagramService {
         Stream<Entry> shown = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()));
         DiagramGraph graph = new DiagramGraph();
-        counts.sorted(shown, QueueOrder.WORST, depths)
-                .values()
-                .forEach(
-                        entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
+        Collection<Entry> entries =
+                counts.sorted(shown, QueueOrder.WORST, depths).values();
+        entries.forEach(entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
+        entries.forEach(entry -> addDestinations(graph, entry.queue()));
         functions.mappings(queue -> graph.hasNode(id(queue))).forEach(mapping -> addMapping(graph, mapping));
         List<Topic> found = topics.search(accounts.names(), "", MAX_TOPICS);
         Map<Long, Long> waiting = topics.messageCounts(found);
@@ -90,17 +92,21 @@ class DiagramService {
             QueueView view = QueueView.of(entry, depth, counts);
             return DiagramNode.ofQueue(id, view, graph.getsDeadLetters(id));
         });
+        addConsumerGroups(graph, entry, depth != null && depth.deadLetters() > 0);
+    }
+
+    private void addDestinations(DiagramGraph graph, Queue queue) {
+        String id = id(queue.key());
         Redrive redrive = queue.settings().redrive();
         if (redrive != null && redrive.deadLetterQueue() != null) {
-            String target = id(queue.key().sibling(redrive.deadLetterQueue()));
-            graph.addEdge(DiagramEdge.deadLetters(id, target, redrive.maxReceiveCount()));
+            QueueKey target = queue.key().sibling(redrive.deadLetterQueue());
+            addEdgeTo(graph, target, to -> DiagramEdge.deadLetters(id, to, redrive.maxReceiveCount()));
         }
         for (Forwarding forwarding : Forwarding.values()) {
             forwarding
                     .target(queue)
-                    .ifPresent(target -> graph.addEdge(DiagramEdge.forwarding(id, id(target), forwarding)));
+                    .ifPresent(target -> addEdgeTo(graph, target, to -> DiagramEdge.forwarding(id, to, forwarding)));
         }
-        addConsumerGroups(graph, entry, depth != null && depth.deadLetters() > 0);
     }
 
     /** The only consumer group of a queue gets no node of its own. A dead-letter group gets one if it is in use. */
@@ -160,25 +166,26 @@ class DiagramService {
                 .latestFailure(topic, subscription)
                 .map(Failure::reason)
                 .orElse(described.note());
-        String target;
+        Function<String, DiagramEdge> edge = to -> DiagramEdge.subscription(topicId, to, described.filter(), failure);
         if (queue == null) {
-            target = add(graph, subscriber(endpointId, topic, described.endpoint()));
-        } else if (isMissing(graph, queue)) {
-            target = add(graph, DiagramNode.ofEndpoint(endpointId, queue.name(), topic.key()));
-            failure = "The queue does not exist, so it gets no messages";
+            graph.addEdge(edge.apply(add(graph, subscriber(endpointId, topic, described.endpoint()))));
         } else {
-            target = id(queue);
+            addEdgeTo(graph, queue, edge);
         }
-        graph.addEdge(DiagramEdge.subscription(topicId, target, described.filter(), failure));
         QueueKey deadLetterQueue = topic.deadLetterQueueOf(subscription);
         if (deadLetterQueue != null) { // starts at the topic, because the subscribed queue never had these messages
-            graph.addEdge(DiagramEdge.deadLetters(topicId, id(deadLetterQueue), null));
+            addEdgeTo(graph, deadLetterQueue, to -> DiagramEdge.deadLetters(topicId, to, null));
         }
     }
 
-    /** A queue without a node may also belong to an account that is not shown. */
-    private boolean isMissing(DiagramGraph graph, QueueKey queue) {
-        return !graph.hasNode(id(queue)) && queues.find(queue).isEmpty();
+    /** A queue without a node was deleted, which the edge must say, or belongs to an account that is not shown. */
+    private void addEdgeTo(DiagramGraph graph, QueueKey queue, Function<String, DiagramEdge> edge) {
+        if (graph.hasNode(id(queue)) || queues.find(queue).isPresent()) {
+            graph.addEdge(edge.apply(id(queue)));
+        } else {
+            String missing = add(graph, DiagramNode.ofMissingQueue("missing/" + id(queue), queue));
+            graph.addEdge(edge.apply(missing).withFailure("The queue does not exist, so it gets no messages"));
+        }
     }
 
     /** A function is found by its name alone, in the topic's account and region (Lambda contract section 5). */

@@ -11,6 +11,8 @@ import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
@@ -37,8 +39,10 @@ class ConsoleTopicService {
 
     private static final int MAX_LISTED = 1_000;
     private static final int MAX_EVENTS = 20;
+    private static final int MAX_CANDIDATES = 5;
 
     private final TopicService topics;
+    private final QueueService queues;
     private final TopicApiRegistry topicApis;
     private final DeliveryCounter deliveries;
     private final ClockRegistry clocks;
@@ -47,12 +51,14 @@ class ConsoleTopicService {
 
     ConsoleTopicService(
             TopicService topics,
+            QueueService queues,
             TopicApiRegistry topicApis,
             DeliveryCounter deliveries,
             ClockRegistry clocks,
             ApiRegistry apis,
             @Nullable MessageHistory history) {
         this.topics = topics;
+        this.queues = queues;
         this.topicApis = topicApis;
         this.deliveries = deliveries;
         this.clocks = clocks;
@@ -113,6 +119,8 @@ class ConsoleTopicService {
     private SubscriptionView view(Topic topic, Subscription subscription, @Nullable WaitingPushes waiting) {
         Failure failure = topicApis.latestFailure(topic, subscription).orElse(null);
         SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
+        QueueKey queue = topic.queueOf(subscription);
+        boolean isQueueMissing = queue != null && queues.find(queue).isEmpty();
         return new SubscriptionView(
                 subscription.name(),
                 described.label(),
@@ -120,9 +128,9 @@ class ConsoleTopicService {
                 described.format(),
                 described.filter(),
                 described.pending(),
-                described.note(),
+                isQueueMissing ? "The queue does not exist, so it gets no messages." : described.note(),
                 described.attributes(),
-                LinkedQueue.of(topic.queueOf(subscription)),
+                LinkedQueue.of(queue),
                 LinkedQueue.of(topic.deadLetterQueueOf(subscription)),
                 deliveries.of(subscription),
                 waiting == null ? 0 : waiting.messages(),
@@ -137,7 +145,28 @@ class ConsoleTopicService {
                 Objects.requireNonNullElse(reference.api(), TopicApi.SNS).provider();
         Account owner = apis.of(provider).owner(reference.account(), reference.region());
         return topics.find(new TopicKey(provider, owner.id(), owner.region(), reference.topic()))
-                .orElseThrow(() -> InvalidRequestException.notFound("There is no topic named " + reference.topic()));
+                .orElseGet(() -> findByName(reference));
+    }
+
+    /** Looks in the APIs and regions that the reference leaves open. */
+    private Topic findByName(TopicReference reference) {
+        List<Topic> matching = topics
+                .search(AccountFilter.of(reference.accountOrDefault(), apis).names(), reference.topic(), MAX_LISTED)
+                .stream()
+                .filter(topic -> reference.matches(topic.key()))
+                .toList();
+        return only(matching, "topic", reference.topic(), topic -> TopicReference.address(topic.key()));
+    }
+
+    private static <T> T only(List<T> matching, String kind, String name, Function<T, String> address) {
+        if (matching.isEmpty()) {
+            throw InvalidRequestException.notFound("There is no " + kind + " named " + name);
+        }
+        if (matching.size() > 1) {
+            throw new InvalidRequestException("More than one " + kind + " is named " + name + ". Choose one: "
+                    + matching.stream().limit(MAX_CANDIDATES).map(address).collect(Collectors.joining(", ")));
+        }
+        return matching.get(0);
     }
 
     TopicView create(
@@ -179,11 +208,14 @@ class ConsoleTopicService {
                 : new SubscriptionEvents(true, history.latest(topic, found, MAX_EVENTS));
     }
 
-    private Subscription find(Topic topic, String subscription) {
-        return topicApis.of(topic).subscriptions(topic).stream()
-                .filter(each -> each.name().equals(subscription))
-                .findFirst()
-                .orElseThrow(() -> InvalidRequestException.notFound("The topic has no subscription " + subscription));
+    /** @param name its name, or the label that the screens show, such as its queue's name */
+    private Subscription find(Topic topic, String name) {
+        TopicAdminAdapter adapter = topicApis.of(topic);
+        List<Subscription> matching = adapter.subscriptions(topic).stream()
+                .filter(each -> each.name().equals(name)
+                        || adapter.describe(topic, each).label().equals(name))
+                .toList();
+        return only(matching, "subscription", name, Subscription::name);
     }
 
     void unsubscribe(TopicReference reference, String subscription) {

@@ -82,7 +82,10 @@ class MnsTopicAdminAdapter implements TopicAdminAdapter {
     public void subscribe(Topic topic, Map<String, ?> body) {
         DeclaredSubscription subscription = new RequestDeclaration(body)
                 .read((value, problems) -> DeclaredSubscription.read(value, topic.key(), requests, problems));
-        subscriptions.subscribe(topic.key(), subscription.draft());
+        Subscription.Draft wanted = subscription.draft();
+        if (subscriptions.subscribe(topic.key(), wanted) == Creation.EXISTED) {
+            throw InvalidRequestException.alreadyExists("subscription", wanted.name());
+        }
     }
 
     @Override
