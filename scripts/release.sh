@@ -23,6 +23,7 @@ trap 'rm -rf "$copy"' EXIT
 git ls-files -z | tar --null -T - -cf - | tar -C "$copy" -xf -
 rm -rf "$out"
 mkdir -p "$out"/{github,maven,npm,pypi}
+git log -1 --no-show-signature --abbrev=8 --format=git.commit.id.abbrev=%h > "$copy/src/main/resources/git.properties"
 cd "$copy"
 sed -i.old "s|<version>$version-SNAPSHOT<|<version>$version<|" pom.xml clients/java/pom.xml
 sed -i.old "s|](\.\./\.\./|]($repository/blob/v$version/|g" clients/{node,python}/README.md

@@ -18,6 +18,25 @@ SET attributes = attributes || jsonb_build_object('lastState',
         regexp_replace(attributes ->> 'lastState', '"bucketing":', '"deduplicationWindow":"PT5M","bucketing":'))
 WHERE split_part(attributes ->> 'lastState', '"bucketing":', 1) NOT LIKE '%"deduplicationWindow":%';
 
+-- A key that is limited to some queues sees only their work requests, so each gets its queue's display name. A queue's
+-- OCID and those of its consumer groups begin with the same 30 characters.
+UPDATE work_request
+SET attributes = attributes || jsonb_build_object('queueName', named.display_name)
+FROM (
+    SELECT DISTINCT ON (account, prefix) * FROM (
+        SELECT account, left(name, 30) AS prefix, attributes ->> 'displayName' AS display_name,
+               'infinity'::timestamptz AS named_at
+        FROM queue WHERE provider = 'OCI'
+        UNION ALL
+        SELECT account, left(split_part(attributes ->> 'resource', '.', 5), 30),
+               substring(attributes ->> 'lastState' FROM '"displayName":("(?:[^"\\]|\\[^u])*")')::jsonb #>> '{}',
+               accepted_at
+        FROM work_request WHERE attributes ? 'lastState'
+    ) AS names ORDER BY account, prefix, named_at DESC
+) AS named
+WHERE named.account = work_request.account AND named.display_name IS NOT NULL
+  AND named.prefix = left(split_part(work_request.attributes ->> 'resource', '.', 5), 30);
+
 -- Only the new index reads a message table, with one row for each message group.
 DO $$
 BEGIN
@@ -37,15 +56,17 @@ DO $$
 DECLARE
     stored record;
 BEGIN
-    FOR stored IN SELECT id, attributes ->> 'RedrivePolicy' AS policy FROM subscription
-                  WHERE attributes ? 'RedrivePolicy' LOOP
+    -- jsonb cannot hold a zero character or a lone surrogate, and no target has one
+    FOR stored IN SELECT id,
+                         regexp_replace(attributes ->> 'RedrivePolicy', '\\u(0000|d[89a-f])', '\\u0020', 'gi') AS policy
+                  FROM subscription WHERE attributes ? 'RedrivePolicy' LOOP
         BEGIN
             UPDATE subscription
             SET attributes = attributes || jsonb_build_object('RedrivePolicy',
                     '{"deadLetterTargetArn":' || (stored.policy::jsonb -> 'deadLetterTargetArn')::text || '}')
             WHERE id = stored.id AND stored.policy::jsonb - 'deadLetterTargetArn' <> '{}';
         EXCEPTION WHEN data_exception THEN
-            NULL; -- JSON that PostgreSQL cannot hold, such as a zero character. The policy still moves dead letters
+            NULL; -- a number that is too large for jsonb. The policy still moves dead letters
         END;
     END LOOP;
 END

@@ -528,7 +528,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|FifoTopicRepository|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|FifoTopicRepository|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|RedrivePolicy|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

@@ -152,6 +152,20 @@ class OtherLanguagesIT {
         output("node", "npm test");
     }
 
+    /** pip would keep the installed client if a new wheel had its version. */
+    @Test
+    void aWheelsVersionChangesWithItsCode() throws Exception {
+        assumeInstalled("python", HAS_PYTEST);
+        Path copy = directory.resolve("python");
+        String build = "python3 ../../scripts/build-wheel.py '%s' '%s'".formatted(copy, directory);
+        String first = output("python", "cp -R . '%s' && %s".formatted(copy, build));
+        assertThat(output("python", build)).isEqualTo(first);
+
+        Files.writeString(copy.resolve("pytest_polyqueue/added.py"), "");
+
+        assertThat(output("python", build)).contains(".whl").isNotEqualTo(first);
+    }
+
     @Test
     void pythonExplainsMistakesAsJavaDoes() throws Exception {
         assumeInstalled("python", HAS_PYTEST);

@@ -1,5 +1,12 @@
 package dev.polyqueue.resilience;
 
+import dev.polyqueue.platform.database.DatabaseCommands;
+import dev.polyqueue.platform.backup.Progress;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.mock.env.MockEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -81,6 +88,41 @@ class CitusSetupIT {
         try (Node node = Node.start(database, nodes(citus.workers()))) {
             assertThat(queue.through(node.sqs()).receiveOne().body()).isEqualTo("kept");
         }
+    }
+
+    @Test
+    void aBackupNeedsStoppedServersAndRestoresIntoACluster(@TempDir Path directory) {
+        TestDatabase source = citus.newDatabase();
+        TestDatabase target = citus.newDatabase();
+        Path file = directory.resolve("cluster.backup");
+        SqsQueue standard;
+        SqsQueue fifo;
+        try (DatabaseCommands backup = commandsOn(source);
+                DatabaseCommands restore = commandsOn(target);
+                Progress progress = new Progress(new PrintWriter(Writer.nullWriter()))) {
+            try (Node node = Node.start(source)) {
+                standard = node.createQueue(SqsQueue.STANDARD).send("kept");
+                fifo = node.createQueue(SqsQueue.FIFO).send("first").send("second");
+                assertThatThrownBy(() -> backup.backup(file, progress)).hasMessageContaining("servers are running");
+            }
+            backup.backup(file, progress);
+            restore.restore(file, progress);
+        }
+
+        try (Node node = Node.start(target, nodes(citus.workers()))) {
+            assertThat(standard.through(node.sqs()).receiveOne().body()).isEqualTo("kept");
+            assertThat(fifo.through(node.sqs()).receive())
+                    .extracting(Message::body)
+                    .containsExactly("first", "second");
+        }
+        assertThat(citus.workerOf(target, standard.name())).isIn(citus.workers());
+    }
+
+    private static DatabaseCommands commandsOn(TestDatabase database) {
+        return new DatabaseCommands(new MockEnvironment()
+                .withProperty("polyqueue.database.url", database.url())
+                .withProperty("polyqueue.database.user", database.user())
+                .withProperty("polyqueue.database.password", database.password()));
     }
 
     @Test

@@ -24,12 +24,17 @@ final class Backup {
 
     // None of these takes the snapshot. The application name keeps servers from ending it as a frozen transaction
     private static final String BEGIN = """
-            SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
             SET LOCAL application_name = 'polyqueue backup';
             SET LOCAL statement_timeout = 0;
             SET LOCAL lock_timeout = %1$s;
             SET LOCAL idle_in_transaction_session_timeout = %1$s
             """.formatted(SchemaMigration.TIMEOUT.toMillis());
+
+    private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;";
+
+    /** With a snapshot, each worker would take its own before it has all the locks. */
+    private static final String NO_SNAPSHOT =
+            "SET TRANSACTION ISOLATION LEVEL READ COMMITTED;" + MigrationTransaction.ON_ALL_NODES;
 
     private static final int FIRST_VERSION_WITH_TRANSACTION_TIMEOUT = 17;
 
@@ -113,7 +118,7 @@ final class Backup {
     private void begin(List<Table> tables, boolean citus) throws SQLException {
         boolean hasTransactionTimeout =
                 connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_WITH_TRANSACTION_TIMEOUT;
-        jdbc.sql(BEGIN + (hasTransactionTimeout ? "; SET LOCAL transaction_timeout = 0" : ""))
+        jdbc.sql((citus ? NO_SNAPSHOT : SNAPSHOT) + BEGIN + (hasTransactionTimeout ? "; SET LOCAL transaction_timeout = 0" : ""))
                 .update();
         for (Table table : tables) {
             jdbc.sql("LOCK TABLE " + catalog.qualified(table.name())

@@ -35,7 +35,7 @@ final class MigrationTransaction {
     private static final String NO_TRANSACTION_TIMEOUT =
             "SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout'";
 
-    private static final String ON_ALL_NODES = "SET LOCAL citus.propagate_set_commands = local;";
+    static final String ON_ALL_NODES = "SET LOCAL citus.propagate_set_commands = local;";
     private static final String END = "RESET search_path; RESET ROLE";
     private static final Set<String> IGNORED_CALLS = Set.of("commit", "setAutoCommit");
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import java.net.URI;
 import dev.polyqueue.testing.TestDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,9 +53,9 @@ record StoredFormat(String name) {
     }
 
     /** The requests with their answers, each as one line of JSON. */
-    Stream<String> calls(int serverPort, int endpointPort) {
+    Stream<String> calls(String serverUrl, int endpointPort) {
         return read(".jsonl", endpointPort)
-                .replace("server.invalid", "127.0.0.1:" + serverPort)
+                .replace("server.invalid", URI.create(serverUrl).getAuthority())
                 .lines();
     }
 

@@ -51,7 +51,7 @@ class StoredFormatsIT {
 
             try (TestServer server = TestServer.on(database)) {
                 SoftAssertions softly = new SoftAssertions();
-                format.calls(server.port(), endpointPort)
+                format.calls(server.url(), endpointPort)
                         .forEach(line -> repeat(JsonMapper.shared().readValue(line, Call.class), server, softly));
                 softly.assertAll();
 
@@ -63,6 +63,11 @@ class StoredFormatsIT {
                                         String.class))
                         .anySatisfy(
                                 policy -> assertThat(policy).contains(":dead").doesNotContain("maxReceiveCount"));
+                assertThat(database.jdbc()
+                                .queryForList("SELECT attributes ->> 'queueName' FROM work_request", String.class))
+                        .as("the names by which a key that is limited to some queues sees its work requests")
+                        .contains("deleted")
+                        .doesNotContainNull();
             }
         }
         assertThat(StoredFormat.schemaOf(database))
