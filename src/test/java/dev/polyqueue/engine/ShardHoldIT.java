@@ -10,6 +10,8 @@ import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.testtools.AccountClockService;
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.testing.TestServer;
@@ -78,6 +80,24 @@ class ShardHoldIT {
                     server.bean(StandardMessageProcessor.class).probe(-1);
                     return assertThat(holds()).isEqualTo(before);
                 }));
+    }
+
+    @Test
+    void aWorkerLearnsFromTheCoordinatorThatAClockWasReset() {
+        String account = EngineFixture.withClock().clock.account();
+        ClockRegistry clocks = server.bean(ClockRegistry.class);
+        server.bean(AccountClockService.class).save(account, clocks.now(account));
+        Runnable claim = () -> transactions.call(() -> {
+            server.bean(ClockGuard.class).hold(account::equals);
+            return true;
+        });
+
+        AnyNode.run(0, claim);
+        assertThat(clocks.isFrozen(account)).isTrue();
+
+        server.database().jdbc().update("DELETE FROM account_clock WHERE account = ?", account);
+        AnyNode.run(0, claim);
+        assertThat(clocks.isFrozen(account)).isFalse();
     }
 
     @Test

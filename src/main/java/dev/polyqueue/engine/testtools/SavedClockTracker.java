@@ -1,15 +1,20 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Remembers the saved clocks that this server uses, and follows when another server changes or resets one. */
 @Service
@@ -18,14 +23,21 @@ class SavedClockTracker implements ClockGuard {
     private final AccountClockRepository repository;
     private final ClockRegistry clocks;
     private final TransactionRunner transactions;
+    private final TransactionTemplate separately;
 
     /** Each account's row as this server last read or wrote it. */
     private final Map<String, SavedClock> known = new ConcurrentHashMap<>();
 
-    SavedClockTracker(AccountClockRepository repository, ClockRegistry clocks, TransactionRunner transactions) {
+    SavedClockTracker(
+            AccountClockRepository repository,
+            ClockRegistry clocks,
+            TransactionRunner transactions,
+            PlatformTransactionManager manager) {
         this.repository = repository;
         this.clocks = clocks;
         this.transactions = transactions;
+        this.separately = new TransactionTemplate(manager);
+        separately.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     }
 
     /** Notes a committed row that this server's clock follows. */
@@ -47,9 +59,7 @@ class SavedClockTracker implements ClockGuard {
             return;
         }
         Map<String, SavedClock> saved = new HashMap<>();
-        repository
-                .hold(expected.stream().map(SavedClock::account).toList())
-                .forEach(clock -> saved.put(clock.account(), clock));
+        read(expected.stream().map(SavedClock::account).toList()).forEach(clock -> saved.put(clock.account(), clock));
         for (SavedClock before : expected) {
             SavedClock now = saved.get(before.account());
             if (before.equals(now)) {
@@ -68,6 +78,13 @@ class SavedClockTracker implements ClockGuard {
                 return now;
             });
         }
+    }
+
+    /** On Citus, only the coordinator has the table. */
+    private List<SavedClock> read(List<String> accounts) {
+        return AnyNode.isAllowed()
+                ? AnyNode.suspend(() -> Objects.requireNonNull(separately.execute(status -> repository.hold(accounts))))
+                : repository.hold(accounts);
     }
 
     /** For the requests that expire nothing, such as sends. */

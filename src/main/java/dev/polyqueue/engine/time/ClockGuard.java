@@ -8,6 +8,8 @@ public interface ClockGuard {
     /**
      * Updates the matching accounts' clocks if another server has changed them, and keeps all servers from setting them
      * back until the caller's transaction ends. Read the time afterwards. It runs no statement for real-time clocks.
+     *
+     * <p>A transaction on a Citus worker cannot hold the clocks, so it must call this again after it has read messages.
      */
     void hold(Predicate<String> accounts);
 }

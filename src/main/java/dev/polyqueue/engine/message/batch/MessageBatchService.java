@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -51,7 +51,6 @@ class MessageBatchService {
     private final ClockGuard clockGuard;
     private final MemoryBudget memory;
     private final DiskSpace disk;
-    private final Distribution distribution;
     private final LockTimeout lockTimeout;
     private final CommitOrder commitOrder;
     private final TakeBackRegistry owed;
@@ -64,7 +63,6 @@ class MessageBatchService {
             ClockGuard clockGuard,
             MemoryBudget memory,
             DiskSpace disk,
-            Distribution distribution,
             LockTimeout lockTimeout,
             CommitOrder commitOrder,
             TakeBackRegistry owed) {
@@ -75,7 +73,6 @@ class MessageBatchService {
         this.clockGuard = clockGuard;
         this.memory = memory;
         this.disk = disk;
-        this.distribution = distribution;
         this.lockTimeout = lockTimeout;
         this.commitOrder = commitOrder;
         this.owed = owed;
@@ -212,10 +209,8 @@ class MessageBatchService {
         if (wanted.isEmpty()) {
             return;
         }
-        if (!distribution.citus()) { // a worker has no saved clocks
-            clockGuard.hold(account -> wanted.stream()
-                    .anyMatch(job -> job.requiredRequest().queue().account().equals(account)));
-        }
+        clockGuard.hold(account -> wanted.stream()
+                .anyMatch(job -> job.requiredRequest().queue().account().equals(account)));
         Times times = clocks.times();
         try (Reservation readable = memory.reserveForClaims()) {
             ClaimBudget budget = new ClaimBudget(readable.bytes());
@@ -224,22 +219,27 @@ class MessageBatchService {
             Iterator<ClaimResult> results = standard.claim(
                             onStandard.stream().map(ClaimJob::requiredRequest).toList(), times, budget)
                     .iterator();
-            onStandard.forEach(job -> finish(job, results.next()));
+            onStandard.forEach(job -> finish(job, results.next(), times));
             for (ClaimJob job :
                     filter(wanted, each -> each.requiredRequest().queue().isFifo())) {
                 ClaimRequest request = job.requiredRequest();
                 ClaimResult result =
                         fifo.claim(request, clocks.now(request.queue().account()), budget.left());
                 budget.spend(result.bytes());
-                finish(job, result);
+                finish(job, result, times);
             }
         }
     }
 
-    /** A claim must not expire or dead-letter messages by settings that are out of date. */
-    private void finish(ClaimJob job, ClaimResult result) {
+    /** A claim must not expire or dead-letter messages by settings or a clock that are out of date. */
+    private void finish(ClaimJob job, ClaimResult result, Times times) {
         if (!result.expired().isEmpty() || result.deadLettered() > 0) {
-            active.requireCurrent(List.of(job.requiredRequest().queue()));
+            Queue queue = job.requiredRequest().queue();
+            active.requireCurrent(List.of(queue));
+            clockGuard.hold(queue.account()::equals);
+            if (clocks.now(queue.account()) < times.of(queue.account())) {
+                throw new QueueChangedException();
+            }
         }
         job.claimed(result, memory);
     }
