@@ -51,7 +51,7 @@ class ReceiveAttemptRepository {
             INSERT INTO receive_attempt AS known (queue_id, consumer_group_id, attempt_id, expires_at, receipts)
             VALUES (:queueId, :consumerGroupId, :attemptId, 0, :receipts)
             ON CONFLICT (consumer_group_id, attempt_id, queue_id) DO UPDATE
-              SET expires_at = 0 WHERE known.receipts = EXCLUDED.receipts
+              SET expires_at = 0, receipts = known.receipts WHERE known.receipts = EXCLUDED.receipts
             """;
 
     /**
