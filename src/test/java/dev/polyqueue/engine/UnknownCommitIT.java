@@ -116,6 +116,19 @@ class UnknownCommitIT {
         assertThat(nextDelivery(queue).receiveCount()).isEqualTo(1);
     }
 
+    /** A take-back recognizes its receive by the row's {@code xmin}, which freezing and rewriting must keep. */
+    @ParameterizedTest
+    @ValueSource(strings = {"FREEZE", "FULL"})
+    void aTakeBackOutlastsAVacuum(String kind) {
+        Queue queue = afterRecovery(() -> withMessage(QueueVariant.SQS));
+        List<Delivery> unseen = engine.receive(queue, 1);
+        database.jdbc().execute("VACUUM " + kind + " delivery");
+
+        engine.messages.release(queue, unseen, ReceiptRule.IN_FLIGHT, true);
+
+        assertThat(nextDelivery(queue).receiveCount()).isEqualTo(1);
+    }
+
     private static Queue withMessage(QueueVariant variant) {
         Queue queue = variant.createWithDeadLetters(engine).source();
         variant.send(engine, queue, "a");

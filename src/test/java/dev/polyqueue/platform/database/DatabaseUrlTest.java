@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,20 @@ class DatabaseUrlTest {
     void jdbcUrlsAreUsedUnchanged() {
         assertThat(DatabaseUrl.parse("jdbc:postgresql://db/q?sslmode=require", "u", "p"))
                 .isEqualTo(new Database("jdbc:postgresql://db/q?sslmode=require", "u", "p"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a/q                     | 5
+            a,b:5433/q              | 10
+            a,b,c/q                 | 15
+            a,b/q?connectTimeout=20 | 25
+            """)
+    void theLoginTimeoutAllowsForEverySilentHost(String url, String seconds) {
+        Duration oneHost = Duration.ofSeconds(5);
+
+        assertThat(new Database("jdbc:postgresql://" + url, null, null).driverProperties("test", oneHost, oneHost))
+                .containsEntry("loginTimeout", seconds);
     }
 
     @Test

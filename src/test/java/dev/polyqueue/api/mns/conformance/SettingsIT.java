@@ -83,6 +83,24 @@ class SettingsIT {
     }
 
     @Test
+    void withoutStrictHandlesTheOldHandleCanHideAFifoMessageAgain() {
+        String name = Mns.newName();
+        String create = "/?Version=2022-01-19&Action=CreateQueue&QueueType=fifo&QueueName=" + name;
+        assertThat(mns.http().send(mns.http().bare(create)).status()).isEqualTo(200);
+        TestQueue queue = new TestQueue(mns.client().getQueueRef(name), name, mns.http());
+        List.of("1", "2").forEach(body -> queue.put(body, message -> message.setMessageGroupId("g")));
+        String old = queue.one().getReceiptHandle();
+        queue.sdk().changeMessageVisibilityTimeout(old, 1);
+        mns.pass(Duration.ofSeconds(2));
+
+        queue.sdk().changeMessageVisibilityTimeout(old, 60);
+
+        assertThat(queue.pop()).isNull();
+        queue.delete(old);
+        assertThat(queue.one().getMessageBodyAsRawString()).isEqualTo("2");
+    }
+
+    @Test
     @Contract(
             value = {"3.4", "10"},
             evidence = Evidence.ASSUMED)
