@@ -142,6 +142,21 @@ class ResendBrowserIT {
     }
 
     @Test
+    void anExportThatFailsSaysSoAndCanBeRepeated() {
+        client.send(client.createQueue("orders"), "a", "b");
+        pages.open(client.pathOf("orders"));
+        pages.see(By.cssSelector("thead .choice input")).click();
+        PageRequests requests = new PageRequests(pages);
+        requests.fail("/export");
+        pages.press("Export");
+        pages.seeText("“Export” failed.");
+        requests.recover();
+
+        assertThat(pages.download("Export").lines()).hasSize(2);
+        pages.seeNoText("failed");
+    }
+
+    @Test
     void anExportSaysHowManyOfTheTickedMessagesWereStillThere() {
         String queue = client.createQueue("orders");
         client.send(queue, "a", "b", "c", "d");
@@ -150,12 +165,6 @@ class ResendBrowserIT {
         for (Message message : client.receive(queue, 3)) {
             client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(message.receiptHandle()));
         }
-
-        PageRequests requests = new PageRequests(pages);
-        requests.fail("/export");
-        pages.press("Export");
-        pages.seeText("“Export” failed.");
-        requests.recover();
 
         String file = pages.download("Export");
 

@@ -76,9 +76,9 @@ class UnstorableTextIT {
 
     @Test
     @Contract(value = "1.9", evidence = Evidence.ASSUMED)
-    void aRegionWithANulCharacterCausesNoError() {
+    void aRegionWithANulCharacterIsRefused() {
         String credential = "X-Amz-Credential=123456789012%2F20261130%2Feu%00%2Fsqs%2Faws4_request";
-        assertThat(http.get("/?Action=ListQueues&" + credential).status()).isEqualTo(200);
+        assertThat(http.get("/?Action=ListQueues&" + credential).status()).isEqualTo(403);
     }
 
     /** The error codes with NUL and with a lone surrogate in place of the asterisk. */
