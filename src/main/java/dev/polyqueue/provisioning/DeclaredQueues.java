@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -126,24 +125,16 @@ public final class DeclaredQueues {
      * @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line
      */
     public void applyLeaseFiles(Path directory, String setting) {
-        List<QueueFile> given = QueueFile.allIn(directory, setting);
-        if (given.isEmpty()) {
+        Problems problems = new Problems();
+        GivenFiles given = GivenFiles.read(QueueFile.allIn(directory, setting), Map.of(), problems);
+        if (given.names().isEmpty()) {
             return;
         }
-        leaseFiles = apply(given, FileApplier::applyAll);
+        Contents declared = read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
+        problems.throwIfAny(QueueFiles.SETTING, given.describe());
+        new FileApplier(apis, given, declared, engine()).applyAll();
+        leaseFiles = given.contents();
         serverResources = newCache();
-    }
-
-    /** Reads and applies files besides the server's own, and returns their content. */
-    List<Value> apply(List<QueueFile> given, Consumer<FileApplier> how) {
-        Problems problems = new Problems();
-        List<Value> contents =
-                given.stream().flatMap(file -> file.read(problems).stream()).toList();
-        Contents declared = read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
-        List<String> names = given.stream().map(QueueFile::name).toList();
-        problems.throwIfAny(QueueFiles.SETTING, String.join(", ", names));
-        how.accept(new FileApplier(apis, names, declared, engine()));
-        return contents;
     }
 
     /** Forgets the files of {@link #applyLeaseFiles}, so that their queues are not created again. */

@@ -30,7 +30,8 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, boole
     enum Basis {
         NOTHING,
         OTHER_FILE,
-        OWN_FILE
+        OWN_FILE,
+        OBJECT
     }
 
     public Edits {
@@ -40,7 +41,7 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, boole
 
     /** Selects all declared values and nothing else, to compare an object with its declaration. */
     public static Edits all(Declared declared) {
-        return new Edits(declared.values().keySet(), Set.of(), Basis.OWN_FILE, false);
+        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, false);
     }
 
     /** The key of a tag, for an API in which declared tags are added to the others. */

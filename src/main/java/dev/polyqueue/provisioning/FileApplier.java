@@ -15,10 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies a server's queue files. If they conflict with what exists on the server, its methods throw an
  * {@link dev.polyqueue.platform.settings.InvalidSettingException}.
- *
- * @param names the files, as the user gave them
  */
-record FileApplier(List<ApiSection> apis, List<String> names, Contents contents, EngineServices engine) {
+record FileApplier(List<ApiSection> apis, GivenFiles given, Contents contents, EngineServices engine) {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
@@ -29,11 +27,16 @@ record FileApplier(List<ApiSection> apis, List<String> names, Contents contents,
                 contents.declarations().stream().flatMap(Declarations::objects).toList();
         records.exclusively(() -> {
             FileChanges changes = new FileChanges(
-                    names, declared, records.all().stream().map(FileRecord::of).toList());
+                    given, declared, records.all().stream().map(FileRecord::of).toList());
             check(changes);
             save(records, changes.recordsBefore());
             apply(changes);
             save(records, changes.recordsAfter());
+            changes.waitingFiles()
+                    .forEach(file -> log.warn(
+                            "{} declares other things while {} is missing. Nothing that it declared before is removed",
+                            file,
+                            String.join(", ", given.missing())));
         });
     }
 
@@ -52,16 +55,16 @@ record FileApplier(List<ApiSection> apis, List<String> names, Contents contents,
     private void check(FileChanges changes) {
         Problems problems = new Problems();
         Declarations.checkAll(contents.declarations(), engine, changes, problems);
-        problems.throwIfAny(QueueFiles.SETTING, files());
+        problems.throwIfAny(QueueFiles.SETTING, given.describe());
     }
 
     private void apply(FileChanges changes) {
         Problems problems = new Problems();
         Reconciler reconciler = new Reconciler(changes, log::info, log::warn);
-        // One change, so that this server never starts a trigger that is about to be removed
+        // One change, because each one makes every server reload all functions
         engine.beans().getBean(FunctionService.class).asOneChange(() -> {
             contents.declarations().forEach(each -> each.apply(engine, reconciler, problems));
-            problems.throwIfAny(QueueFiles.SETTING, files());
+            problems.throwIfAny(QueueFiles.SETTING, given.describe());
             // Last, so that a topic whose subscription has moved is never without one
             apis.forEach(api -> api.removeDropped(engine, reconciler));
         });
@@ -69,10 +72,6 @@ record FileApplier(List<ApiSection> apis, List<String> names, Contents contents,
             log.info("{}", template.summary());
             template.warnings().forEach(warning -> log.warn("{}", warning));
         }
-        log.info("{}", reconciler.summary(files()));
-    }
-
-    private String files() {
-        return String.join(", ", names);
+        log.info("{}", reconciler.summary(given.describe()));
     }
 }

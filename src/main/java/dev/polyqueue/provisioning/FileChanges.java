@@ -3,7 +3,6 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Edits.Basis;
 import dev.polyqueue.provisioning.FileRecord.Content;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 public final class FileChanges {
 
     /** For files that tests send. They have no records, so all their values are set, and nothing is removed. */
-    static final FileChanges UNRECORDED = new FileChanges(List.of(), List.of(), List.of());
+    static final FileChanges UNRECORDED = new FileChanges(GivenFiles.NONE, List.of(), List.of());
 
     /** Stands for a value that an unfinished start may or may not have set. It equals no digest. */
     private static final String UNKNOWN = "";
@@ -32,16 +31,33 @@ public final class FileChanges {
 
     private final List<LoadedFile> files;
     private final List<FileRecord> others;
+    private final boolean isOptionalFileGone;
 
-    /**
-     * @param names the files and {@code cdk.out} directories, as the user gave them
-     * @param records with the most recently applied file first
-     */
-    FileChanges(Collection<String> names, List<Declared> declared, List<FileRecord> records) {
-        this.files = LoadedFile.allOf(names, declared, records);
+    /** @param records with the most recently applied file first */
+    FileChanges(GivenFiles given, List<Declared> declared, List<FileRecord> records) {
+        this.files = LoadedFile.allOf(given, declared, records);
         Set<UUID> own = previous().map(FileRecord::id).collect(Collectors.toSet());
         this.others =
                 records.stream().filter(record -> !own.contains(record.id())).toList();
+        List<String> missing =
+                given.missing().stream().map(LoadedFile::absolute).toList();
+        this.isOptionalFileGone = others.stream().anyMatch(record -> missing.contains(record.path()));
+    }
+
+    /**
+     * Whether a file waits for an optional one to return, like a template whose imports have become stand-ins. Nothing
+     * that it declared is removed, and its record stays that of an unfinished start.
+     */
+    private boolean isWaiting(LoadedFile file) {
+        return isOptionalFileGone && file.isChangedByOthers();
+    }
+
+    List<String> waitingFiles() {
+        return files.stream().filter(this::isWaiting).map(LoadedFile::path).toList();
+    }
+
+    private Stream<LoadedFile> settled() {
+        return files.stream().filter(file -> !isWaiting(file));
     }
 
     boolean isRecorded() {
@@ -80,7 +96,7 @@ public final class FileChanges {
 
     private Set<String> droppedKeys(DeclarationId id) {
         Set<String> keys = new TreeSet<>();
-        previous().forEach(record -> keys.addAll(record.valuesOf(id).keySet()));
+        settled().forEach(file -> keys.addAll(file.previous().valuesOf(id).keySet()));
         files.forEach(file -> keys.removeAll(
                 file.declarations().getOrDefault(id.text(), Map.of()).keySet()));
         return keys;
@@ -99,8 +115,8 @@ public final class FileChanges {
 
     /** The children of objects of this kind that the files once declared, and no longer do. */
     public List<DeclarationId> dropped(String kind) {
-        return previous()
-                .flatMap(FileRecord::ids)
+        return settled()
+                .flatMap(file -> file.previous().ids())
                 .filter(id -> id.isChildOf(kind))
                 .filter(id ->
                         files.stream().noneMatch(file -> file.declarations().containsKey(id.text())))
@@ -144,15 +160,14 @@ public final class FileChanges {
                 declarations.put(text, values);
             }
         });
+        Content content = previous.content();
         return new FileRecord(
-                previous.id(),
-                file.path(),
-                new Content(declarations, announced, previous.content().versions()));
+                previous.id(), file.path(), new Content(declarations, announced, content.versions(), content.source()));
     }
 
     /** The records to store once everything is applied. */
     List<FileRecord> recordsAfter() {
-        return files.stream()
+        return settled()
                 .filter(file -> !file.declarations().isEmpty()
                         || file.previous().ids().findAny().isPresent())
                 .map(file -> {
@@ -161,8 +176,8 @@ public final class FileChanges {
                             .distinct()
                             .limit(MAX_VERSIONS)
                             .toList();
-                    return new FileRecord(
-                            file.previous().id(), file.path(), new Content(file.declarations(), Set.of(), versions));
+                    Content content = new Content(file.declarations(), Set.of(), versions, file.source());
+                    return new FileRecord(file.previous().id(), file.path(), content);
                 })
                 .toList();
     }

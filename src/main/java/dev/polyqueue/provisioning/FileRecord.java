@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a file declared when it was last applied. */
@@ -17,12 +18,17 @@ record FileRecord(UUID id, String path, Content content) {
      * @param declarations for each object's ID, the digest of each key's value
      * @param announced the IDs of further objects, which an unfinished start may have created
      * @param versions the digests of the file's latest versions, newest first
+     * @param source the digest of what was written in the file; null if no start has finished applying it
      */
-    record Content(Map<String, Map<String, String>> declarations, Set<String> announced, List<String> versions) {}
+    record Content(
+            Map<String, Map<String, String>> declarations,
+            Set<String> announced,
+            List<String> versions,
+            @Nullable String source) {}
 
     /** The record of a file that has never been applied. */
     static FileRecord empty(String path) {
-        return new FileRecord(UUID.randomUUID(), path, new Content(Map.of(), Set.of(), List.of()));
+        return new FileRecord(UUID.randomUUID(), path, new Content(Map.of(), Set.of(), List.of(), null));
     }
 
     static FileRecord of(AppliedFile stored) {

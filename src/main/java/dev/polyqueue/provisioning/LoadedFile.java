@@ -1,37 +1,50 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import java.nio.file.Files;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.springframework.util.StringUtils;
 
 /**
  * One of the files that this server has loaded, with its record from the last time.
  *
  * @param declarations as in {@link FileRecord.Content}
  * @param version the digest of the declarations
+ * @param source the digest of what is written in the file. A template's declarations also depend on other templates
+ * @param hasReturned whether it is back at an earlier version, as when an old server restarts in a rolling deployment
  */
-record LoadedFile(String path, Map<String, Map<String, String>> declarations, String version, FileRecord previous) {
+record LoadedFile(
+        String path,
+        Map<String, Map<String, String>> declarations,
+        String version,
+        String source,
+        FileRecord previous,
+        boolean hasReturned) {
 
     /**
      * Finds out what each file declares, and which record is its own.
      *
-     * @param names the files and {@code cdk.out} directories, as the user gave them
      * @param records with the most recently applied file first
      */
-    static List<LoadedFile> allOf(Collection<String> names, List<Declared> declared, List<FileRecord> records) {
-        Map<String, Map<String, Map<String, String>>> files = declarationsByPath(names, declared);
+    static List<LoadedFile> allOf(GivenFiles given, List<Declared> declared, List<FileRecord> records) {
+        UnaryOperator<String> pathOf = paths(given.names());
+        Map<String, Map<String, Map<String, String>>> files = declarationsByPath(given.names(), declared, pathOf);
+        Map<String, String> sources = given.contents().stream()
+                .collect(Collectors.groupingBy(
+                        content -> pathOf.apply(content.location().file()),
+                        Collectors.mapping(content -> String.valueOf(content.plain()), Collectors.joining())));
         Set<DeclarationId> roots =
                 declared.stream().map(each -> each.id().root()).collect(Collectors.toSet());
         List<FileRecord> elsewhere = records.stream()
@@ -44,44 +57,46 @@ record LoadedFile(String path, Map<String, Map<String, String>> declarations, St
                     .or(() -> moved(version, elsewhere))
                     .orElseGet(() -> FileRecord.empty(path));
             elsewhere.remove(previous);
-            loaded.add(new LoadedFile(path, declarations, version, previous));
+            boolean hasReturned = previous.content().versions().contains(version)
+                    && !previous.content().declarations().equals(declarations);
+            // An included file has no content of its own
+            String source = sources.containsKey(path) ? DeclaredValues.digest(sources.get(path)) : version;
+            loaded.add(new LoadedFile(path, declarations, version, source, previous, hasReturned));
         });
         return loaded;
     }
 
     private static Map<String, Map<String, Map<String, String>>> declarationsByPath(
-            Collection<String> names, List<Declared> declared) {
+            List<String> names, List<Declared> declared, UnaryOperator<String> pathOf) {
         Map<String, Map<String, Map<String, String>>> files = new LinkedHashMap<>();
-        names.forEach(name -> files.put(absolute(name).toString(), new TreeMap<>()));
-        Map<String, Map<String, Map<String, String>>> byName = new HashMap<>();
+        names.forEach(name -> files.put(pathOf.apply(name), new TreeMap<>()));
         for (Declared each : declared) {
-            valuesIn(each.location().file(), each, byName, files);
+            Function<String, Map<String, String>> valuesIn =
+                    name -> files.computeIfAbsent(pathOf.apply(name), included -> new TreeMap<>())
+                            .computeIfAbsent(each.id().text(), absent -> new TreeMap<>());
+            Map<String, String> unused = valuesIn.apply(each.location().file()); // even if it has no values
             each.values()
-                    .forEach((key, value) ->
-                            valuesIn(each.fileOf(key), each, byName, files).put(key, DeclaredValues.digest(value)));
+                    .forEach((key, value) -> valuesIn.apply(each.fileOf(key)).put(key, DeclaredValues.digest(value)));
         }
         return files;
     }
 
     /** The stacks in a {@code cdk.out} directory count as one file, so that removing a stack is an edit. */
-    private static Map<String, String> valuesIn(
-            String name,
-            Declared declared,
-            Map<String, Map<String, Map<String, String>>> byName,
-            Map<String, Map<String, Map<String, String>>> byPath) {
-        return byName.computeIfAbsent(name, absent -> {
-                    Path path = absolute(name);
-                    Map<String, Map<String, String>> directory = byPath.get(String.valueOf(path.getParent()));
-                    return directory != null
-                            ? directory
-                            : byPath.computeIfAbsent(path.toString(), included -> new TreeMap<>());
-                })
-                .computeIfAbsent(declared.id().text(), absent -> new TreeMap<>());
+    private static UnaryOperator<String> paths(List<String> names) {
+        Set<String> given = names.stream().map(LoadedFile::absolute).collect(Collectors.toSet());
+        return name -> {
+            String path = absolute(name);
+            String directory = new File(path).getParent();
+            return directory != null && given.contains(directory) ? directory : path;
+        };
     }
 
-    /** Does not follow links, whose targets change with each release in Kubernetes and elsewhere. */
-    private static Path absolute(String name) {
-        return Path.of(name).toAbsolutePath().normalize();
+    /**
+     * Does not follow links, whose targets change with each release in Kubernetes and elsewhere. A {@code Path} would
+     * not do, because the name of ElasticMQ's configuration can be a list of files.
+     */
+    static String absolute(String name) {
+        return new File(StringUtils.cleanPath(new File(name).getAbsolutePath())).getPath();
     }
 
     /**
@@ -104,14 +119,12 @@ record LoadedFile(String path, Map<String, Map<String, String>> declarations, St
     /** The record of a file that declared exactly the same, and is gone. */
     private static Optional<FileRecord> moved(String version, List<FileRecord> records) {
         return records.stream()
-                .filter(record -> record.isAtVersion(version) && !Files.exists(Path.of(record.path())))
+                .filter(record -> record.isAtVersion(version) && !new File(record.path()).exists())
                 .findFirst();
     }
 
-    /** Whether the file is back at an earlier version, as when an old server restarts in a rolling deployment. */
-    boolean hasReturned() {
-        return previous.content().versions().indexOf(version) > 0
-                || (previous.isAtVersion(version)
-                        && !previous.content().declarations().equals(declarations));
+    /** Whether nobody has edited the file, and yet it declares other things. */
+    boolean isChangedByOthers() {
+        return source.equals(previous.content().source()) && !previous.isAtVersion(version);
     }
 }

@@ -45,11 +45,10 @@ public record QueueFile(String name, Path path, boolean optional) {
                 "must be a file path or a comma-separated list of paths, but is \"" + setting + "\"");
     }
 
-    /** The files of the setting {@code polyqueue.queues}, except optional ones that are missing. */
+    /** The files of the setting {@code polyqueue.queues}. */
     public static List<QueueFile> allOf(Environment environment) {
         return QueueFileSettings.of(environment).queues().stream()
                 .map(QueueFile::of)
-                .filter(QueueFile::isExpected)
                 .toList();
     }
 
@@ -59,7 +58,6 @@ public record QueueFile(String name, Path path, boolean optional) {
                 .queues().stream()
                         .map(QueueFile::of)
                         .map(file -> file.resolvedIn(directory))
-                        .filter(QueueFile::isExpected)
                         .toList();
     }
 
@@ -67,8 +65,8 @@ public record QueueFile(String name, Path path, boolean optional) {
         return new QueueFile(directory.resolve(path).toString(), directory.resolve(path), optional);
     }
 
-    private boolean isExpected() {
-        return !optional || Files.exists(path);
+    public boolean isMissingOptional() {
+        return optional && !Files.exists(path);
     }
 
     /** Whether this is an ElasticMQ configuration file rather than YAML. */

@@ -4,7 +4,6 @@ import dev.polyqueue.platform.http.BeforeWebServer;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.springframework.context.ApplicationContextInitializer;
@@ -41,25 +40,21 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     public void initialize(GenericApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         Problems problems = new Problems();
-        List<String> files = new ArrayList<>(converted.keySet());
-        List<Value> contents = new ArrayList<>(converted.values());
-        for (QueueFile file : QueueFile.allOf(environment)) {
-            if (!file.isElasticMq()) {
-                files.add(file.name());
-                contents.addAll(file.read(problems));
-            }
-        }
-        DeclaredQueues queues = new DeclaredQueues(apis, templates, contents, environment, context);
+        List<QueueFile> yaml = QueueFile.allOf(environment).stream()
+                .filter(file -> !file.isElasticMq())
+                .toList();
+        GivenFiles given = GivenFiles.read(yaml, converted, problems);
+        DeclaredQueues queues = new DeclaredQueues(apis, templates, given.contents(), environment, context);
         context.registerBean(DeclaredQueues.class, () -> queues);
         context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
-        if (!files.isEmpty()) {
-            Contents declared = queues.read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
-            problems.throwIfAny(SETTING, String.join(", ", files));
+        if (!given.names().isEmpty()) {
+            Contents declared = queues.read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
+            problems.throwIfAny(SETTING, given.describe());
             context.registerBean(
                     BEAN,
                     BeforeWebServer.class,
                     () -> new BeforeWebServer(
-                            () -> new FileApplier(apis, files, declared, queues.engine()).applyChanges()));
+                            () -> new FileApplier(apis, given, declared, queues.engine()).applyChanges()));
         }
     }
 }

@@ -14,8 +14,10 @@ import com.oracle.bmc.queue.model.UpdateQueueDetails;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.UpdateQueueRequest;
+import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -31,8 +33,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.SmartLifecycle;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -65,7 +71,10 @@ class DeclaredQueuesIT {
                 .contains("Created OCI consumer group large sums in billing (" + file)
                 .contains("Created MNS subscription to-web to news (" + file)
                 .contains("Applied " + file + ": 17 created, 0 changed, 0 unchanged");
-        try (TestServer again = start(file)) {
+        EarlyChange early = new EarlyChange();
+        try (TestServer again = TestServer.with(EarlyChange.class, early, database, "polyqueue.queues=" + file)) {
+            assertThat(early.polling).as("triggers before the file is applied").isFalse();
+            assertThat(isPolling(again.beans())).isTrue();
             assertSqs(again);
             assertOci(again);
             assertMns(again);
@@ -74,6 +83,41 @@ class DeclaredQueuesIT {
                 .contains("Applied " + file + ": 0 created, 0 changed, 17 unchanged")
                 .doesNotContain("Changed ")
                 .doesNotContain("differs from its declaration");
+    }
+
+    private static boolean isPolling(BeanFactory server) {
+        return !server.getBean(PollerSupervisor.class).active("000000000000").isEmpty();
+    }
+
+    /** Does what another server's notification does, just before the files are applied. */
+    private static final class EarlyChange implements SmartLifecycle, BeanFactoryAware {
+
+        private BeanFactory server = new StaticListableBeanFactory();
+        private boolean polling = true;
+
+        @Override
+        public void setBeanFactory(BeanFactory beans) {
+            server = beans;
+        }
+
+        @Override
+        public void start() {
+            server.getBean(FunctionRegistry.class).refresh();
+            polling = isPolling(server);
+        }
+
+        @Override
+        public void stop() {}
+
+        @Override
+        public boolean isRunning() {
+            return false;
+        }
+
+        @Override
+        public int getPhase() {
+            return 0;
+        }
     }
 
     private static void assertSqs(TestServer server) {

@@ -7,12 +7,17 @@ import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.Message;
 import com.aliyun.mns.model.QueueMeta;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sns.model.Subscription;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -382,6 +387,64 @@ class FileEditsIT extends RestartFixture {
         assertThat(start(template.formatted("", "B"))).contains("2 created, 1 changed", "2 removed");
 
         assertThat(state()).contains("Period: 3600", "queue: b").doesNotContain("DelaySeconds", "queue: a");
+    }
+
+    @Test
+    void theChangesToElasticMqsFileAreAppliedInTheSameWay() {
+        String file = "aws.region = us-east-1\nqueues.q { defaultVisibilityTimeout = 10 seconds, %s }";
+        startWith(file("elasticmq.conf", file.formatted("delay = 5 seconds")));
+        sqs.setQueueAttributes(
+                queue -> queue.queueUrl(url("q")).attributes(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "20")));
+
+        startWith(file("elasticmq.conf", file.formatted("receiveMessageWait = 2 seconds")));
+
+        assertThat(SdkClients.attributes(sqs, url("q")))
+                .containsEntry(QueueAttributeName.VISIBILITY_TIMEOUT, "20")
+                .containsEntry(QueueAttributeName.DELAY_SECONDS, "0")
+                .containsEntry(QueueAttributeName.RECEIVE_MESSAGE_WAIT_TIME_SECONDS, "2");
+    }
+
+    @Test
+    void consumerGroupsAreNotCreatedInAQueueWhoseCapabilityWasRemoved() {
+        String file = "oci: {queues: [{displayName: q, compartmentId: c, capabilities: [%s]%s}]}";
+        String capability = "{type: CONSUMER_GROUPS}";
+        start(file.formatted(capability, ""));
+        upload(file.formatted("", ""));
+
+        assertThat(start(file.formatted(capability, ", consumerGroups: [{displayName: audit}]")))
+                .contains("OCI queue q " + DIFFERS + ": capabilities", "0 created");
+    }
+
+    @Test
+    void aSubscriptionThatWasMadeAgainThroughTheApiNeedsNoPolicyAfterARestart() {
+        String file = "{sqs: {queues: [{name: q}]}, sns: {topics: [{name: t, subscriptions: [{queue: q}]}]}}";
+        start(file);
+        Subscription old = sns.listSubscriptionsByTopic(of -> of.topicArn("arn:aws:sns:us-east-1:000000000000:t"))
+                .subscriptions()
+                .get(0);
+        sns.unsubscribe(request -> request.subscriptionArn(old.subscriptionArn()));
+        sns.subscribe(
+                request -> request.topicArn(old.topicArn()).protocol("sqs").endpoint(old.endpoint()));
+
+        assertThat(start(file)).contains("to t: whether its queues need a policy", "1 changed");
+        assertThat(start(file)).contains("0 changed").doesNotContain(DIFFERS);
+    }
+
+    @Test
+    void aRedrivePolicyStopsDependingOnAKeyWhenTheFileAddsIt() {
+        String file = "sqs: {queues: [{name: dead}, {name: q%s}]}";
+        String withPolicy = file.formatted(", deadLetterQueue: {name: dead, maxReceiveCount: 2}");
+        start(file.formatted(""));
+        upload(withPolicy);
+        QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", "q");
+        Runnable setByKey = () -> server.bean(QueueService.class)
+                .change(key, queue -> queue.withAttributes(OwnerResolver.keep(Map.of("Owner", "k"), queue.attributes())));
+        setByKey.run();
+
+        assertThat(start(withPolicy)).contains("Changed SQS queue q: RedrivePolicy no longer depends on a key");
+
+        setByKey.run();
+        assertThat(start(withPolicy)).contains("0 changed").doesNotContain(DIFFERS);
     }
 
     @Test

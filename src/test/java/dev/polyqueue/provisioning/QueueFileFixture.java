@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.context.ApplicationContextException;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /** Reads queue files as the server does when it starts, but without starting one. */
@@ -29,7 +31,10 @@ final class QueueFileFixture {
 
     /** Reads the files. Throws the exception that would keep the server from starting. */
     static GenericApplicationContext read(String setting, String... more) {
-        GenericApplicationContext context = new GenericApplicationContext();
+        return read(new GenericApplicationContext(), setting, more);
+    }
+
+    private static GenericApplicationContext read(GenericApplicationContext context, String setting, String... more) {
         Map<String, Object> properties = Stream.concat(Stream.of("polyqueue.queues=" + setting), Stream.of(more))
                 .map(property -> property.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
@@ -80,7 +85,13 @@ final class QueueFileFixture {
 
     /** Does to a running server what a start with this setting does. */
     static void restart(TestServer server, String setting) {
-        server.bean(DeclaredQueues.class).apply(QueueFile.allIn(Path.of(""), setting), FileApplier::applyChanges);
+        try (GenericApplicationContext context = new GenericApplicationContext()) {
+            context.getEnvironment().merge(server.bean(ConfigurableEnvironment.class));
+            context.getBeanFactory().setParentBeanFactory(server.beans());
+            read(context, setting).refresh();
+        } catch (ApplicationContextException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
     }
 
     /** Writes a file into a folder. */

@@ -122,6 +122,46 @@ class SeveralFilesIT extends RestartFixture {
     }
 
     @Test
+    void anEditIsAppliedWhileAnOptionalFileIsMissing() throws IOException {
+        Path extra = file("extra.yaml", UNRELATED);
+        startWith(file("main.yaml", WITH), "optional:" + extra);
+        Files.delete(extra);
+
+        startWith(file("main.yaml", WITHOUT), "optional:" + extra);
+
+        assertThat(state()).doesNotContain(OPTIONAL_PARTS);
+    }
+
+    @Test
+    void aMissingTemplateRemovesNothingFromOneThatImportsItsValues() throws IOException {
+        Path main = file("main.yaml", """
+                Resources:
+                  Q: {Type: AWS::SQS::Queue, Properties: {QueueName: q}}
+                  S:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: !ImportValue news, Protocol: sqs, Endpoint: !GetAtt Q.Arn}
+                """);
+        String topic = """
+                Resources: {T: {Type: AWS::SNS::Topic, Properties: {TopicName: %s}}}
+                Outputs: {Arn: {Value: !Ref T, Export: {Name: news}}}
+                """;
+        Path extra = file("extra.yaml", topic.formatted("t"));
+        startWith(main, "optional:" + extra);
+        Files.delete(extra);
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(startWith(main, "optional:" + extra))
+                    .contains(main + " declares other things while " + extra + " is missing")
+                    .doesNotContain("Removed");
+        }
+
+        assertThat(startWith(main, "optional:" + file("extra.yaml", topic.formatted("t"))))
+                .contains("0 created", "(sqs) to imported-news, which is no longer declared", "1 removed");
+        assertThat(startWith(main, "optional:" + file("extra.yaml", topic.formatted("renamed"))))
+                .contains("(sqs) to t, which is no longer declared");
+    }
+
+    @Test
     void aRenamedFileKeepsItsRecord() throws IOException {
         start(WITH);
         setDelay(7);

@@ -229,4 +229,12 @@ class YamlMistakesTest {
                 .isFalse();
         assertThat(QueueFileFixture.read("").containsBean(QueueFiles.BEAN)).isFalse();
     }
+
+    @Test
+    void aMistakeIsOnePrintableLine() {
+        assertThat(QueueFileFixture.mistakes(QueueFileFixture.file(folder, "q.yaml", "\"a\\nb\\e\": 1")))
+                .singleElement()
+                .asString()
+                .contains("unknown key \"a\\nb\\u001b\"");
+    }
 }

@@ -1,11 +1,13 @@
 package dev.polyqueue.platform.yaml;
 
+import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -110,8 +112,9 @@ public final class Problems {
     public void throwIfAny(String setting, String files) {
         if (!found.isEmpty()) {
             String number = found.size() > MAX_LISTED ? "more than " + MAX_LISTED : Integer.toString(found.size());
-            throw new InvalidSettingException(setting + ": " + number
-                    + (found.size() == 1 ? " error in " : " errors in ") + files + ":\n" + String.join("\n", lines()));
+            String list = lines().stream().map(PrintableLog::escape).collect(Collectors.joining("\n"));
+            throw new InvalidSettingException(
+                    setting + ": " + number + (found.size() == 1 ? " error in " : " errors in ") + files + ":\n" + list);
         }
     }
 

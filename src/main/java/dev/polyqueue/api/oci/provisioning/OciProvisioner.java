@@ -112,10 +112,10 @@ class OciProvisioner {
                 (existing, edits) -> change(declared, existing, edits),
                 OciErrors::unavailable);
         warnOfUnchangeable(declared, queue, reconciler);
-        if (queue.supportsConsumerGroups()) {
-            comparePrimary(
-                    declared, new OciConsumerGroup(queue, queue.engineQueue().primary()), reconciler);
+        if (!queue.supportsConsumerGroups()) {
+            return; // if the file declares any, somebody has removed the capability, which is logged as a difference
         }
+        comparePrimary(declared, new OciConsumerGroup(queue, queue.engineQueue().primary()), reconciler);
         for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
             reconciler.reconcile(
                     consumerGroup,

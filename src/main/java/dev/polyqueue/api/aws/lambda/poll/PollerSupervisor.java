@@ -40,6 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -63,6 +64,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
     private static final CompletableFuture<Boolean> FALSE = CompletableFuture.completedFuture(false);
 
     private final ApplicationContext server;
+    private final FunctionRegistry registry;
     private final EndpointResolver endpoints;
     private final ReceiverRegistry receivers;
     private final ThreadPoolExecutor executor;
@@ -73,6 +75,8 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
     private final List<Poller> stopping = new ArrayList<>();
 
     private Set<UUID> withoutEndpoint = Set.of();
+    private boolean started;
+    private boolean skippedUpdate;
     private boolean closed;
 
     PollerSupervisor(
@@ -91,6 +95,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
             List<MappingObserver> observers,
             AccountWarningLog warnings) {
         this.server = server;
+        this.registry = registry;
         this.endpoints = endpoints;
         this.receivers = receivers;
         this.executor = new ThreadPoolExecutor(
@@ -117,7 +122,28 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
         registry.onChange(this::update);
     }
 
+    /**
+     * Polling waits until the queue files are applied and the port is open. A poller could otherwise consume for a
+     * trigger that a file has removed, or delete messages by a retention period that it has raised.
+     */
+    @EventListener
+    void startAll(ContextRefreshedEvent event) {
+        if (server.equals(event.getApplicationContext()) && allowUpdates()) {
+            registry.refresh();
+        }
+    }
+
+    /** Returns whether an update has been skipped. */
+    private synchronized boolean allowUpdates() {
+        started = true;
+        return skippedUpdate;
+    }
+
     private synchronized void update(Functions functions) {
+        if (!started) {
+            skippedUpdate = true;
+            return;
+        }
         Map<UUID, Trigger> wanted = closed ? Map.of() : triggers(functions);
         List.copyOf(running.keySet()).stream()
                 .filter(id -> !wanted.containsKey(id))

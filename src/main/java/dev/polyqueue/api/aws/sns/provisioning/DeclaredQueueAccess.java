@@ -61,6 +61,12 @@ record DeclaredQueueAccess(List<QueueKey> queues, List<QueueKey> enforced, List<
                 .toList();
     }
 
+    /** Whether no file has decided about an existing subscription, such as one that was made again through the API. */
+    boolean isUndecidedIn(Definition subscription) {
+        return queues.stream()
+                .noneMatch(queue -> TRUSTED.appliesTo(subscription, queue) || ENFORCED.appliesTo(subscription, queue));
+    }
+
     /** A queue stays trusted while the declaration names it, because its own file may only be missing here. */
     Definition applyTo(Definition subscription) {
         // So does a dead-letter queue that the subscription keeps although the declaration no longer has one

@@ -158,7 +158,12 @@ record DeclaredSubscription(
         Map<String, String> selected = edits.select(attributes, DEFAULTS::get);
         Subscription.Definition changed =
                 rules(definition).change(existing.endpoint(), existing.definition(), selected);
-        return edits.touches(ACCESS) ? access.applyTo(changed) : changed;
+        return setsAccess(existing, edits) ? access.applyTo(changed) : changed;
+    }
+
+    /** No API sets the access, so a subscription without it has no choice of an operator to keep. */
+    private boolean setsAccess(Subscription existing, Edits edits) {
+        return edits.touches(ACCESS) || access.isUndecidedIn(existing.definition());
     }
 
     /** Compares with a new subscription, because the declared values need not suit the others that this one has. */
@@ -171,7 +176,8 @@ record DeclaredSubscription(
                     rules(definition).change(existing.endpoint(), withoutSettings(existing.definition()), attributes);
             names.removeIf(name -> SubscriptionRules.agree(existing.definition(), declared, Set.of(name)));
         }
-        if (edits.touches(ACCESS) && !access.applyTo(existing.definition()).equals(existing.definition())) {
+        if (setsAccess(existing, edits)
+                && !access.applyTo(existing.definition()).equals(existing.definition())) {
             names.add(ACCESS);
         }
         return names.stream().map(Difference::in).toList();

@@ -42,7 +42,7 @@ final class ConfigSources {
     ConfigSources(ConfigurableEnvironment environment) {
         this.properties = environment.getSystemProperties();
         for (QueueFile file : QueueFile.allOf(environment)) {
-            if (file.isElasticMq()) {
+            if (file.isElasticMq() && !file.isMissingOptional()) {
                 file.checkExists();
                 files.add(file.path().toString());
             }

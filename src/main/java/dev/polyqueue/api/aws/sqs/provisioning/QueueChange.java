@@ -56,7 +56,7 @@ final class QueueChange {
         // What a file declares depends on no key, and setting the policy again removes its owner
         String redrivePolicy = declared.attributes().get(QueueAttribute.REDRIVE_POLICY);
         if (redrivePolicy != null
-                && edits.isUnrecorded()
+                && (edits.isUnrecorded() || edits.changedInOwnFile(QueueAttribute.REDRIVE_POLICY.wireName()))
                 && OwnerResolver.has(present.definition().attributes())) {
             attributes.put(QueueAttribute.REDRIVE_POLICY, redrivePolicy);
             differences.add(Difference.in("RedrivePolicy no longer depends on a key"));
