@@ -400,6 +400,7 @@ class ArchitectureTest {
                                 "dev.polyqueue.platform.openapi",
                                 "dev.polyqueue.platform.metrics",
                                 "dev.polyqueue.platform.push",
+                                "dev.polyqueue.platform.spelling",
                                 "dev.polyqueue.platform.yaml..",
                                 "dev.polyqueue.api",
                                 "dev.polyqueue.platform.dispatch",

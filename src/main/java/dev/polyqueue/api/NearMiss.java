@@ -1,10 +1,9 @@
 package dev.polyqueue.api;
 
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /**
  * Points out that a message only just misses a filter, which is usually a mistake, in the same words for all APIs. Each
@@ -14,11 +13,6 @@ public final class NearMiss {
 
     private static final String MARK = "; near miss: ";
     private static final int MAX_QUOTE = 120;
-    private static final int MAX_TYPOS = 2;
-    private static final int CHARACTERS_PER_TYPO = 4;
-
-    /** Comparing two names takes quadratic time. */
-    private static final int MAX_COMPARED_NAME = 256;
 
     private NearMiss() {}
 
@@ -35,7 +29,7 @@ public final class NearMiss {
     /** Names those of the message's attributes or properties that are spelled like the missing one. */
     public static String ofName(String missing, Collection<String> names) {
         List<String> alike = names.stream()
-                .filter(name -> !name.equals(missing) && isSpelledAlike(name, missing))
+                .filter(name -> !name.equals(missing) && Spelling.isAlike(name, missing))
                 .toList();
         return alike.isEmpty() ? "" : hint(has(alike));
     }
@@ -52,22 +46,9 @@ public final class NearMiss {
         return "the message has " + quote(String.join(", ", names));
     }
 
-    /** Whether a name could be a misspelling of the wanted one. */
-    public static boolean isSpelledAlike(String name, String wanted) {
-        if (Math.max(name.length(), wanted.length()) > MAX_COMPARED_NAME) {
-            return false;
-        }
-        int typos = Math.min(MAX_TYPOS, wanted.length() / CHARACTERS_PER_TYPO);
-        return new DamerauLevenshteinDistance(typos).apply(letters(name), letters(wanted)) >= 0;
-    }
-
-    private static String letters(String name) {
-        return StringUtils.replaceChars(name, "_- ", "").toLowerCase(Locale.ROOT);
-    }
-
     /** Allows no typos, because values such as eu-1 and eu-2 differ on purpose. */
     public static String ofValue(String value, String wanted) {
-        if (value.equals(wanted) || !letters(value.strip()).equals(letters(wanted.strip()))) {
+        if (value.equals(wanted) || !Spelling.letters(value.strip()).equals(Spelling.letters(wanted.strip()))) {
             return "";
         }
         return hint("it differs from \"" + quote(wanted) + "\" only in "

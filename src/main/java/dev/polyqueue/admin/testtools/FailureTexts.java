@@ -1,20 +1,17 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.platform.spelling.Spelling;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Builds the phrases that the failure messages of checks are made of. */
 public final class FailureTexts {
 
     private static final int MAX_EXCERPT = 100;
-    private static final int MAX_TYPOS = 2;
     private static final int MAX_NAMES = 20;
 
     private FailureTexts() {}
@@ -58,29 +55,14 @@ public final class FailureTexts {
      */
     public static String suggestion(String name, Collection<String> known) {
         List<String> sorted = known.stream().distinct().sorted().toList();
-        return didYouMean(name, sorted, MAX_TYPOS)
+        return didYouMean(name, sorted)
                 .orElseGet(() ->
                         (sorted.size() == 1 ? "The only one is " : "The existing ones are ") + list(sorted) + ".");
     }
 
-    /** Suggests the closest known name, ignoring case; empty if all differ by more than {@code maxTypos} edits. */
-    static Optional<String> didYouMean(String name, Collection<String> known, int maxTypos) {
-        return closest(name, known, maxTypos).map(closest -> "Did you mean " + closest + "?");
-    }
-
-    /** Finds the known name that is most likely a different spelling of the given one. */
-    public static Optional<String> closest(String name, Collection<String> known) {
-        return closest(name, known, Math.min(MAX_TYPOS, name.length() / 2));
-    }
-
-    private static Optional<String> closest(String name, Collection<String> known, int maxTypos) {
-        String written = name.toLowerCase(Locale.ROOT);
-        LevenshteinDistance typos = new LevenshteinDistance(maxTypos); // with a limit, very long names cost nothing
-        return known.stream()
-                .map(each -> Map.entry(each, typos.apply(each.toLowerCase(Locale.ROOT), written)))
-                .filter(candidate -> candidate.getValue() >= 0)
-                .min(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey);
+    /** A sentence that suggests the closest known name; empty if none is close. */
+    static Optional<String> didYouMean(String name, Collection<String> known) {
+        return Spelling.suggestion(name, known.stream()).map(meant -> "Did you mean " + meant + "?");
     }
 
     /** Explains that events or requests which a check needs were dropped from memory. */

@@ -11,8 +11,6 @@ import java.util.function.Function;
 public final class KnownNames {
 
     /** The largest edit distance at which a name is still suggested. */
-    private static final int MAX_TYPOS = 3;
-
     private KnownNames() {}
 
     /**
@@ -30,7 +28,7 @@ public final class KnownNames {
             Set<String> known = new TreeSet<>();
             apis.forEach(api -> known.addAll(names.apply(api)));
             throw new InvalidRequestException(otherwise + ". "
-                    + FailureTexts.didYouMean(name, known, MAX_TYPOS)
+                    + FailureTexts.didYouMean(name, known)
                             .orElseGet(() -> "Choose from " + String.join(", ", known)));
         }
         return having;

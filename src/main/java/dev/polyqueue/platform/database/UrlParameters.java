@@ -2,7 +2,7 @@ package dev.polyqueue.platform.database;
 
 import static java.util.Map.entry;
 
-import java.util.Comparator;
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGProperty;
 import org.postgresql.ssl.DefaultJavaSSLFactory;
@@ -66,8 +65,6 @@ final class UrlParameters {
             "schema", USE_CURRENT_SCHEMA,
             "search_path", USE_CURRENT_SCHEMA,
             "service", "Put the service's settings in the URL instead");
-
-    private static final int MAX_TYPOS = 2;
 
     private final Map<String, String> given = new LinkedHashMap<>();
 
@@ -144,20 +141,14 @@ final class UrlParameters {
     }
 
     private static String suggestion(String name) {
-        return Stream.of(
+        Stream<String> known = Stream.of(
                         Stream.of(PGProperty.values()).map(PGProperty::getName),
                         EQUIVALENTS.keySet().stream(),
                         Stream.of("host", "port", "dbname"))
-                .flatMap(names -> names)
-                .filter(known -> !known.equals(name) && typos(known, name) <= MAX_TYPOS)
-                .min(Comparator.comparingInt(known -> typos(known, name)))
-                .map(known -> "Remove it, or did you mean " + known + "?")
+                .flatMap(names -> names);
+        return Spelling.suggestion(name, known.filter(each -> !each.equals(name)))
+                .map(meant -> "Remove it, or did you mean " + meant + "?")
                 .orElse("Remove it.");
-    }
-
-    private static int typos(String one, String other) {
-        return LevenshteinDistance.getDefaultInstance()
-                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 
     private static String value(String name, PGProperty property, String value) {

@@ -1,15 +1,14 @@
 package dev.polyqueue.platform.settings;
 
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Checks the names of the settings that a user has given. */
@@ -48,7 +47,7 @@ final class GivenSettings {
             String name = argument.substring(OPTION.length()).split("=", 2)[0];
             refuseUnknown(name, () -> "argument", OPTION);
             if (!isOurs(name) && PREFIXES.stream().noneMatch(name::startsWith) && !SWITCHES.contains(name)) {
-                throw unknown(OPTION + name, "argument", OPTION + nearest(NAME + "." + name));
+                throw unknown(OPTION + name, "argument", suggestion(NAME + "." + name).map(OPTION::concat));
             }
         }
     }
@@ -83,7 +82,7 @@ final class GivenSettings {
                 .filter(variable -> NearMisses.isAboutSecurity(upper) || NearMisses.isNear(upper, variable))
                 .toList();
         if (!candidates.isEmpty()) {
-            throw unknown(name, VARIABLE, nearest(upper, candidates.stream()));
+            throw unknown(name, VARIABLE, Spelling.nearest(upper, candidates.stream()));
         }
     }
 
@@ -98,25 +97,19 @@ final class GivenSettings {
         if (isOurs(name)) {
             ConfigurationPropertyName given = ConfigurationPropertyName.adapt(name, '.');
             if (known.get().stream().noneMatch(setting -> setting.matches(given))) {
-                throw unknown(prefix + name, origin.get(), prefix + nearest(name));
+                throw unknown(prefix + name, origin.get(), suggestion(name).map(prefix::concat));
             }
         }
     }
 
-    private static InvalidSettingException unknown(String name, String origin, String nearest) {
-        return new InvalidSettingException(
-                "Unknown setting " + name + " (" + origin + "). Did you mean " + nearest + "? " + Usage.ALL_SETTINGS);
+    private static InvalidSettingException unknown(String name, String origin, Optional<String> meant) {
+        return new InvalidSettingException("Unknown setting " + name + " (" + origin + "). "
+                + meant.map(each -> "Did you mean " + each + "? ").orElse("")
+                + Usage.ALL_SETTINGS);
     }
 
-    private String nearest(String name) {
-        return nearest(name, known.get().stream().map(KnownSetting::key));
-    }
-
-    /** The existing name with the most similar spelling. */
-    private static String nearest(String name, Stream<String> existing) {
-        return existing.min(Comparator.comparingInt(
-                        each -> LevenshteinDistance.getDefaultInstance().apply(each, name)))
-                .orElseThrow();
+    private Optional<String> suggestion(String name) {
+        return Spelling.suggestion(name, known.get().stream().map(KnownSetting::key));
     }
 
     private static boolean isOurs(String name) {

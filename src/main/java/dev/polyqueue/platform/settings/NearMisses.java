@@ -1,9 +1,8 @@
 package dev.polyqueue.platform.settings;
 
-import java.util.Arrays;
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Decides whether an unknown environment variable is a misspelled setting. All names are in upper case. */
 final class NearMisses {
@@ -35,30 +34,16 @@ final class NearMisses {
         String given = variable.replace("_", "");
         String meant = setting.replace("_", "").substring(PREFIX.length());
         if (variable.startsWith(PREFIX + "_")) {
-            return isMisspelled(given.substring(PREFIX.length()), meant)
+            return Spelling.isAlike(given.substring(PREFIX.length()), meant)
                     || hasOnlyWordsOf(variable, setting)
                     || STRICTNESS.stream().anyMatch(word -> variable.contains(word) && setting.contains(word))
                     || withoutSwitches(variable).equals(setting);
         }
-        return given.endsWith(meant) && distance(given.substring(0, given.length() - meant.length()), PREFIX) <= 2;
+        return given.endsWith(meant) && Spelling.isAlike(given, PREFIX + meant);
     }
 
     private static String withoutSwitches(String variable) {
         return SWITCH.matcher(variable).replaceAll("");
-    }
-
-    /** Allows one edit per five letters (at least one), or two swapped letters. */
-    private static boolean isMisspelled(String given, String meant) {
-        int distance = distance(given, meant);
-        return distance <= Math.max(1, meant.length() / 5)
-                || distance == 2
-                        && Arrays.equals(
-                                given.chars().sorted().toArray(),
-                                meant.chars().sorted().toArray());
-    }
-
-    private static int distance(String one, String other) {
-        return LevenshteinDistance.getDefaultInstance().apply(one, other);
     }
 
     /**

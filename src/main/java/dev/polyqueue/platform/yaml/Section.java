@@ -1,25 +1,21 @@
 package dev.polyqueue.platform.yaml;
 
+import dev.polyqueue.platform.spelling.Spelling;
 import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.Items;
 import dev.polyqueue.platform.yaml.Value.Scalar;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A YAML mapping with a fixed set of valid keys. Mistakes are recorded as problems; an invalid value reads as absent.
  */
 public final class Section {
-
-    private static final int MIN_PART = 4;
 
     private final String what;
     private final Value section;
@@ -70,23 +66,7 @@ public final class Section {
 
     /** The valid key that an unknown one is probably a misspelling of, or null. */
     private static @Nullable String meantBy(String key, List<String> keys) {
-        String shown = Problems.excerpt(key); // comparing takes time in its length
-        String nearest = keys.stream()
-                .min(Comparator.comparingInt(known -> distance(known, shown)))
-                .orElseThrow();
-        return distance(nearest, shown) <= Math.max(2, nearest.length() / 3) ? nearest : null;
-    }
-
-    /** The edit distance; 0 if the known key contains the unknown one, as {@code FifoQueue} contains {@code fifo}. */
-    private static int distance(String known, String key) {
-        String part = plain(key);
-        return part.length() >= MIN_PART && plain(known).contains(part)
-                ? 0
-                : LevenshteinDistance.getDefaultInstance().apply(plain(known), part);
-    }
-
-    private static String plain(String key) {
-        return key.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+        return Spelling.suggestion(key, keys.stream()).orElse(null);
     }
 
     /** The start of the section. */

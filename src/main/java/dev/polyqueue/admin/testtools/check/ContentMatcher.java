@@ -10,14 +10,13 @@ import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import java.util.Comparator;
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.Strings;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.DecimalNode;
 import tools.jackson.databind.node.StringNode;
@@ -210,9 +209,7 @@ record ContentMatcher(boolean isRaw) {
     }
 
     private static Optional<String> similarName(String name, Stream<String> names) {
-        return names.filter(each -> !each.equals(name) && NearMiss.isSpelledAlike(each, name))
-                .min(Comparator.comparing(each -> LevenshteinDistance.getDefaultInstance()
-                        .apply(each.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT))));
+        return Spelling.nearest(name, names.filter(each -> !each.equals(name) && Spelling.isAlike(each, name)));
     }
 
     private static Difference missing(String name, Optional<String> similar) {

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.spelling.Spelling;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.TemplateResource.Unresolved;
@@ -82,7 +83,7 @@ final class FunctionFinder {
             throw CheckFailedException.inTemplate(
                     "NoTrigger", "The template connects no queue or topic to the function " + name + ".");
         }
-        if (FailureTexts.closest(name, ids.all(Kind.FUNCTION)).isPresent()) {
+        if (Spelling.correction(name, ids.all(Kind.FUNCTION).stream()).isPresent()) {
             throw unknownFunction(accounts, name, ids);
         }
         return null;

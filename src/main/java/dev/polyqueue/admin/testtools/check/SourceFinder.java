@@ -20,6 +20,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.spelling.Spelling;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.Collection;
 import java.util.Comparator;
@@ -285,12 +286,12 @@ final class SourceFinder {
             List<String> groups = all.stream()
                     .flatMap(source -> names.groupNames(source).stream())
                     .toList();
-            boolean meansGroup = FailureTexts.closest(name, known).isEmpty()
-                    && FailureTexts.closest(name, groups).isPresent();
+            boolean meansGroup = Spelling.correction(name, known.stream()).isEmpty()
+                    && Spelling.correction(name, groups.stream()).isPresent();
             List<String> ids = logicalIds(accounts).all(isTopic ? Kind.TOPIC : Kind.QUEUE);
-            boolean meansId = FailureTexts.closest(name, known).isEmpty()
+            boolean meansId = Spelling.correction(name, known.stream()).isEmpty()
                     && !ids.contains(name)
-                    && FailureTexts.closest(name, ids).isPresent();
+                    && Spelling.correction(name, ids.stream()).isPresent();
             String text = missing(kind, name, where, meansGroup ? groups : meansId ? ids : known)
                     + (isTopic ? "" : topicHint(accounts, name))
                     + elsewhere(accounts, filter.whole(), name);

@@ -4,6 +4,7 @@ import static dev.polyqueue.api.NearMiss.quote;
 
 import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.api.aws.filter.Clause.Key;
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ final class Mismatch {
             }
             if (taken == steps.size() - 1
                     && similarNames.size() < MAX_QUOTED
-                    && NearMiss.isSpelledAlike(name, steps.get(taken))) {
+                    && Spelling.isAlike(name, steps.get(taken))) {
                 similarNames.add(name);
             }
             return null;

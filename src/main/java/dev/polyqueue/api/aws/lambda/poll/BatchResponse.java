@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.platform.http.JsonBody;
+import dev.polyqueue.platform.spelling.Spelling;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
@@ -110,7 +111,7 @@ record BatchResponse(
                 found = true;
                 return true;
             }
-            if (alike == null && NearMiss.isSpelledAlike(name, wanted)) {
+            if (alike == null && Spelling.isAlike(name, wanted)) {
                 alike = name;
             }
             return false;

@@ -1,0 +1,5 @@
+/** Tests the comparison of names. */
+@NullMarked
+package dev.polyqueue.platform.spelling;
+
+import org.jspecify.annotations.NullMarked;
