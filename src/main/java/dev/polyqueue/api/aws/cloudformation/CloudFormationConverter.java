@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.platform.spelling.Spelling;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
@@ -55,7 +56,9 @@ public final class CloudFormationConverter implements TemplateConverter {
     }
 
     private static boolean isTemplate(Value file) {
-        return Stream.of("Resources", "AWSTemplateFormatVersion", "Transform").anyMatch(key -> file.at(key) != null);
+        return Stream.of("Resources", "AWSTemplateFormatVersion", "Transform").anyMatch(key -> file.at(key) != null)
+                || (file.at("service") == null
+                        && Value.members(file).keySet().stream().anyMatch(key -> Spelling.isAlike(key, "Resources")));
     }
 
     /** @param files templates, and the CDK's manifests */
@@ -72,10 +75,17 @@ public final class CloudFormationConverter implements TemplateConverter {
         Location first = Location.of(files.get(0).location().file());
         Findings findings = new Findings(problems);
         int before = problems.count();
+        List<Value> templates =
+                files.stream().filter(CloudFormationConverter::isTemplate).toList();
+        templates.forEach(new TemplateChecker(findings)::check);
+        Converted refused = Converted.unchanged(Value.of(first, Map.of()));
+        if (problems.count() > before) {
+            return refused; // every reference to a mistyped resource would get a misleading error
+        }
         try {
             Exports exports = new Exports();
             Application application = new Application(
-                    files.stream().filter(CloudFormationConverter::isTemplate).toList(),
+                    templates,
                     stacks(files, findings),
                     supplied,
                     exports,
@@ -90,7 +100,7 @@ public final class CloudFormationConverter implements TemplateConverter {
         } catch (StackOverflowError deep) {
             problems.add(first, "the template is nested too deeply to be read");
         }
-        return Converted.unchanged(Value.of(first, Map.of()));
+        return refused;
     }
 
     /** The stacks in the manifests, by the template's file. */

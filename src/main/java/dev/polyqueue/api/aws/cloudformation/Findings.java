@@ -36,6 +36,10 @@ final class Findings {
         problems.add(location, text);
     }
 
+    int errorCount() {
+        return problems.count();
+    }
+
     void warn(Location location, String text) {
         warnings.add(location, text);
     }

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import static dev.polyqueue.api.aws.cloudformation.PropertyReader.words;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 
 import dev.polyqueue.api.aws.Arn;
@@ -19,10 +18,6 @@ import java.util.function.UnaryOperator;
 
 /** Converts functions, their environments and their triggers. */
 record Functions(Map<String, Resource> byName, PropertyReader properties, OtherStacks otherStacks, Findings findings) {
-
-    private static final List<String> MAPPING_PROPERTIES = words("""
-            EventSourceArn FunctionName Tags KmsKeyArn BatchSize Enabled FilterCriteria FunctionResponseTypes
-            MaximumBatchingWindowInSeconds MetricsConfig ProvisionedPollerConfig ScalingConfig""");
 
     /** Each source other than SQS requires one of these in its mappings. */
     private static final List<String> OF_OTHER_SOURCES =
@@ -52,7 +47,7 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
         Key function = keyOf(mapping, mapping.required("FunctionName"));
         warnOfAnotherRegion(mapping, source);
         Needed queue = otherStacks.triggerQueue(mapping, arn, source.location(), taken);
-        Map<String, Object> keys = properties.copy(mapping, MAPPING_PROPERTIES);
+        Map<String, Object> keys = properties.copy(mapping, Schema.MAPPING);
         keys.put("queue", Value.of(source.location(), queue.key().name()));
         keys.put("Tags", properties.tags(mapping));
         Needed consumer = consumer(function).orElse(needed(function, mapping, Map.of("endpoint", "")));

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import static dev.polyqueue.api.aws.cloudformation.Resource.PERMISSION;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 
 import dev.polyqueue.api.aws.Arn;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://docs.aws.amazon.com/lambda/latest/dg/with-sns.html">Invoking functions with SNS</a>
  */
 final class InvokePermissions {
-
-    private static final String PERMISSION = "AWS::Lambda::Permission";
 
     /** Stands for a function or topic that is unknown, or is not restricted. */
     private static final String ANY = "";
@@ -80,9 +79,7 @@ final class InvokePermissions {
 
     /** Whether a template may grant a permission in a way that cannot be read. */
     static boolean isOpaque(Template template, Set<Resource> loaded) {
-        return template.at("Fn::Transform") != null
-                || Value.oneOrMore(template.at("Transform")).stream()
-                        .anyMatch(name -> !Value.text(name).startsWith("AWS::"))
+        return template.usesMacro()
                 || template.resources().stream().anyMatch(each -> isOpaque(each, loaded) && each.mayExist());
     }
 

@@ -35,10 +35,10 @@ record Policies(Set<Key> created, KnownPolicies known, Findings findings) {
                 known.doubtAll();
             }
         }
-        for (Resource policy : template.ofType(Resource.QUEUE_POLICY, "AWS::SQS::QueueInlinePolicy")) {
+        for (Resource policy : template.ofType(Resource.QUEUE_POLICY, Resource.QUEUE_INLINE_POLICY)) {
             all.addAll(read(policy, Kind.QUEUE, () -> targets(policy, "Queue", "Queues")));
         }
-        for (Resource policy : template.ofType("AWS::SNS::TopicPolicy", "AWS::SNS::TopicInlinePolicy")) {
+        for (Resource policy : template.ofType(Resource.TOPIC_POLICY, Resource.TOPIC_INLINE_POLICY)) {
             all.addAll(read(policy, Kind.TOPIC, () -> targets(policy, "TopicArn", "Topics")));
         }
         return all;

@@ -1,6 +1,8 @@
 package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
+import dev.polyqueue.platform.spelling.Spelling;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.LinkedHashMap;
@@ -14,16 +16,12 @@ import org.jspecify.annotations.Nullable;
 record PropertyReader(Findings findings) {
 
     /** The properties that are read separately, and those that have no effect here. */
-    private static final Set<String> NOT_COPIED = Set.copyOf(words("""
+    private static final Set<String> NOT_COPIED = Set.copyOf(Schema.words("""
             QueueName TopicName Subscription TopicArn Endpoint EventSourceArn FunctionName Tags
             DataProtectionPolicy DeliveryStatusLogging KmsKeyArn Region ReplayPolicy"""));
 
     /** The properties that are stored, but whose values do not matter. */
     private static final Set<String> GUESSED = Set.of("KmsMasterKeyId", "SubscriptionRoleArn", "DisplayName");
-
-    static List<String> words(String text) {
-        return List.of(text.split("\\s+"));
-    }
 
     /** Resolves the properties that have the same name in a queue file, and reports the unknown ones. */
     Map<String, Object> copy(Template template, @Nullable Value properties, String what, List<String> valid) {
@@ -33,6 +31,14 @@ record PropertyReader(Findings findings) {
             findings.error(mapping.location(), "the properties of " + what + " must be a mapping");
         }
         template.members(mapping).forEach((key, written) -> {
+            if (mayBeNew(key, valid)) {
+                if (!isEmpty(written)) {
+                    findings.warn(
+                            written.location(),
+                            "skipping " + Problems.excerpt(key) + ", which is not a known property of " + what);
+                }
+                return;
+            }
             Resolver resolver = template.resolver(GUESSED.contains(key) ? Mode.GUESSES : Mode.EXACT);
             Value value = NOT_COPIED.contains(key)
                     ? null
@@ -44,6 +50,13 @@ record PropertyReader(Findings findings) {
             }
         });
         return copied;
+    }
+
+    /** A property that changes how a resource works is lost if it is skipped, so any resemblance makes it a mistake. */
+    private static boolean mayBeNew(String key, List<String> valid) {
+        return Schema.mayBeNew(key)
+                && !Schema.isProperty(key)
+                && Spelling.suggestion(key, valid.stream()).isEmpty();
     }
 
     private static boolean isEmpty(@Nullable Value value) {

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import static dev.polyqueue.api.aws.cloudformation.PropertyReader.words;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
@@ -20,18 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts queues, topics and subscriptions. */
 record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Functions functions, Findings findings) {
 
-    private static final List<String> QUEUE_PROPERTIES = words("""
-            QueueName Tags KmsMasterKeyId ContentBasedDeduplication DeduplicationScope DelaySeconds FifoQueue
-            FifoThroughputLimit KmsDataKeyReusePeriodSeconds MaximumMessageSize MessageRetentionPeriod
-            ReceiveMessageWaitTimeSeconds RedriveAllowPolicy RedrivePolicy SqsManagedSseEnabled VisibilityTimeout""");
-    private static final List<String> TOPIC_PROPERTIES = words("""
-            TopicName Tags KmsMasterKeyId Subscription ArchivePolicy ContentBasedDeduplication DataProtectionPolicy
-            DeliveryStatusLogging DisplayName FifoThroughputScope FifoTopic MaximumMessageSize SignatureVersion
-            TracingConfig""");
-    private static final List<String> SUBSCRIPTION_PROPERTIES = words("""
-            TopicArn Protocol Endpoint DeliveryPolicy FilterPolicy FilterPolicyScope RawMessageDelivery RedrivePolicy
-            Region ReplayPolicy SubscriptionRoleArn""");
-
     List<Part> read(Application application) {
         List<Part> parts = new ArrayList<>(readEach(application.ofType(Resource.QUEUE), this::queue));
         parts.addAll(readEach(application.ofType(Resource.TOPIC), this::topic));
@@ -49,7 +36,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
     private List<Part> queue(Resource queue) {
         boolean isFifo = queue.name().endsWith(".fifo");
         List<Part> parts = new ArrayList<>(otherStacks.deadLetterQueue(queue, isFifo));
-        Part.Declared declared = declare(queue, Kind.QUEUE, QUEUE_PROPERTIES);
+        Part.Declared declared = declare(queue, Kind.QUEUE, Schema.QUEUE);
         parts.add(declared);
         if (!queue.isDerived()
                 && Value.text(declared.settings().at("FifoQueue")).equalsIgnoreCase("false")) {
@@ -62,7 +49,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
     }
 
     private List<Part> topic(Resource topic) {
-        Part declared = declare(topic, Kind.TOPIC, TOPIC_PROPERTIES);
+        Part declared = declare(topic, Kind.TOPIC, Schema.TOPIC);
         List<Part> parts = new ArrayList<>(List.of(declared));
         findings.report(() -> topic.exact().items(topic.property("Subscription")))
                 .map(items -> findings.reportEach(items, item -> inline(topic, declared.key(), item)))
@@ -88,7 +75,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
     private List<Part> subscription(Resource subscription) {
         Value topicArn = topicOf(subscription);
         List<Part> parts = new ArrayList<>(otherStacks.deadLetterQueue(subscription, isFifo(subscription)));
-        Value settings = Value.of(subscription.location(), properties.copy(subscription, SUBSCRIPTION_PROPERTIES));
+        Value settings = Value.of(subscription.location(), properties.copy(subscription, Schema.SUBSCRIPTION));
         findings.report(() -> otherStacks.topic(subscription, topicArn)).ifPresent(topic -> {
             parts.add(topic);
             parts.addAll(subscribe(subscription, topic.key(), settings, subscription.property("Endpoint")));

@@ -19,10 +19,14 @@ record Resource(Template template, String id, String type, Location location, Va
 
     static final String QUEUE = "AWS::SQS::Queue";
     static final String QUEUE_POLICY = "AWS::SQS::QueuePolicy";
+    static final String QUEUE_INLINE_POLICY = "AWS::SQS::QueueInlinePolicy";
     static final String TOPIC = "AWS::SNS::Topic";
+    static final String TOPIC_POLICY = "AWS::SNS::TopicPolicy";
+    static final String TOPIC_INLINE_POLICY = "AWS::SNS::TopicInlinePolicy";
     static final String SUBSCRIPTION = "AWS::SNS::Subscription";
     static final String MAPPING = "AWS::Lambda::EventSourceMapping";
     static final String FUNCTION = "AWS::Lambda::Function";
+    static final String PERMISSION = "AWS::Lambda::Permission";
     static final String SAM_FUNCTION = "AWS::Serverless::Function";
 
     /** Stands for the type of a loop, an included file or a module, which can become any resources. */

@@ -97,6 +97,17 @@ final class Template {
         }
     }
 
+    /** Whether a macro that is not one of AWS's rewrites a whole template. */
+    static boolean usesMacro(Value document) {
+        return document.at("Fn::Transform") != null
+                || Value.oneOrMore(document.at("Transform")).stream()
+                        .anyMatch(name -> !Value.text(name).startsWith("AWS::"));
+    }
+
+    boolean usesMacro() {
+        return usesMacro(document);
+    }
+
     private void add(Resource resource) {
         if (resource.id().length() > MAX_ID_LENGTH || resource.type().length() > MAX_ID_LENGTH) {
             throw invalid(
