@@ -3,47 +3,32 @@ package dev.polyqueue;
 import dev.polyqueue.platform.backup.BackupException;
 import dev.polyqueue.platform.backup.Progress;
 import dev.polyqueue.platform.database.DatabaseCommands;
-import dev.polyqueue.platform.settings.ForeignVariables;
 import dev.polyqueue.platform.settings.InvalidSettingException;
-import dev.polyqueue.platform.settings.SettingAliases;
-import dev.polyqueue.platform.settings.Settings;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.StandardEnvironment;
 
 /** The commands {@code backup} and {@code restore}. They read the server's settings, but create none of its beans. */
 final class BackupCommand {
-
-    /** These describe a server's start. */
-    private static final Map<String, Object> QUIET_LOGGERS = Map.of(
-            "logging.level.dev.polyqueue.platform.database.DatabaseStart", "WARN",
-            "logging.level.dev.polyqueue.platform.database.EmbeddedDatabase", "WARN",
-            "logging.level.dev.polyqueue.platform.database.SchemaMigration", "WARN");
 
     private BackupCommand() {}
 
     /** Returns the exit status: 0, 1 after a failure, or 2 for wrong arguments. */
     static int run(String command, List<String> arguments) {
-        List<String> files =
-                arguments.stream().filter(each -> !each.startsWith("-")).toList();
+        List<String> files = CommandContext.files(arguments);
         if (files.size() != 1) {
             System.err.println("Usage: java -jar polyqueue.jar " + command + " <file> [--<setting>=<value> ...]");
             return 2;
         }
         boolean isBackup = command.equals("backup");
         String failed = isBackup ? "Cannot back up. " : "Cannot restore. ";
-        String[] options =
-                arguments.stream().filter(each -> each.startsWith("-")).toArray(String[]::new);
-        try (DatabaseCommands database = new DatabaseCommands(settings(options))) {
+        try (DatabaseCommands database = new DatabaseCommands(settings(arguments))) {
             SpringApplication.getShutdownHandlers().add(database::close); // for Ctrl-C
             Path file = Path.of(files.get(0));
             String result;
@@ -60,16 +45,9 @@ final class BackupCommand {
         return 1;
     }
 
-    private static Environment settings(String[] options) {
-        StandardEnvironment environment = new StandardEnvironment();
-        ForeignVariables.hide(environment);
-        SpringApplication application = new SpringApplication(BackupCommand.class);
-        application.setWebApplicationType(WebApplicationType.NONE);
-        application.setEnvironment(environment);
-        application.setDefaultProperties(QUIET_LOGGERS);
-        ConfigurableApplicationContext context = application.run(options);
-        new SettingAliases().initialize(context);
-        new Settings(PolyqueueApplication.class).check(environment).forEach(System.err::println);
+    private static Environment settings(List<String> arguments) {
+        ConfigurableEnvironment environment = CommandContext.load(arguments).getEnvironment();
+        CommandContext.checkSettings(environment);
         return environment;
     }
 

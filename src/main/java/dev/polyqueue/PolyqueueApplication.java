@@ -38,6 +38,7 @@ public class PolyqueueApplication {
         String command = arguments.isEmpty() ? "" : arguments.get(0);
         switch (command) {
             case "backup", "restore" -> System.exit(BackupCommand.run(command, arguments.subList(1, arguments.size())));
+            case "validate" -> System.exit(ValidateCommand.run(arguments.subList(1, arguments.size())));
             default -> startServer(arguments);
         }
     }

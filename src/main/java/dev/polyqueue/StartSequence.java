@@ -74,17 +74,21 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         new LoopbackDefault().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new AwsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
-        new QueueFiles(
-                        List.of(
-                                new SqsSection(),
-                                new LambdaSection(), // before SNS, which discards messages for an unknown function
-                                new SnsSection(),
-                                new OciSection(),
-                                new MnsSection()),
-                        new CloudFormationConverter(),
-                        elasticMq)
-                .initialize(context);
+        queueFiles(elasticMq).initialize(context);
         new LifecycleLog().initialize(context);
         new DatabaseInitializer().initialize(context);
+    }
+
+    /** @param elasticMq the queues converted from ElasticMQ's configuration, by the name of their source */
+    static QueueFiles queueFiles(Map<String, Value> elasticMq) {
+        return new QueueFiles(
+                List.of(
+                        new SqsSection(),
+                        new LambdaSection(), // before SNS, which discards messages for an unknown function
+                        new SnsSection(),
+                        new OciSection(),
+                        new MnsSection()),
+                new CloudFormationConverter(),
+                elasticMq);
     }
 }

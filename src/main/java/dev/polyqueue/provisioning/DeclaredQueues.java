@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -74,6 +75,14 @@ public final class DeclaredQueues {
         /** The file that the templates have become, if there are any. */
         public List<Converted> templates() {
             return files.stream().filter(Converted::isTemplate).toList();
+        }
+
+        /** Says what was loaded from the templates, and what was skipped. */
+        void reportTemplates(Consumer<String> info, Consumer<String> warning) {
+            for (Converted template : templates()) {
+                info.accept(template.summary());
+                template.warnings().forEach(warning);
+            }
         }
 
         /** The queues, topics and functions of all templates. */

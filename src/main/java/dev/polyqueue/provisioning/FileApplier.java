@@ -7,7 +7,6 @@ import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
-import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,10 +67,7 @@ record FileApplier(List<ApiSection> apis, GivenFiles given, Contents contents, E
             // Last, so that a topic whose subscription has moved is never without one
             apis.forEach(api -> api.removeDropped(engine, reconciler));
         });
-        for (Converted template : contents.templates()) {
-            log.info("{}", template.summary());
-            template.warnings().forEach(warning -> log.warn("{}", warning));
-        }
+        contents.reportTemplates(log::info, log::warn);
         log.info("{}", reconciler.summary(given.describe()));
     }
 }

@@ -4,11 +4,14 @@ import dev.polyqueue.platform.http.BeforeWebServer;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Reads and checks the queue files before the database starts, so that mistakes are reported at once, and applies them
@@ -38,13 +41,9 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     /** @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
-        ConfigurableEnvironment environment = context.getEnvironment();
         Problems problems = new Problems();
-        List<QueueFile> yaml = QueueFile.allOf(environment).stream()
-                .filter(file -> !file.isElasticMq())
-                .toList();
-        GivenFiles given = GivenFiles.read(yaml, converted, problems);
-        DeclaredQueues queues = new DeclaredQueues(apis, templates, given.contents(), environment, context);
+        GivenFiles given = read(context.getEnvironment(), problems);
+        DeclaredQueues queues = new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context);
         context.registerBean(DeclaredQueues.class, () -> queues);
         context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
         if (!given.names().isEmpty()) {
@@ -56,5 +55,35 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
                     () -> new BeforeWebServer(
                             () -> new FileApplier(apis, given, declared, queues.engine()).applyChanges()));
         }
+    }
+
+    /** Replaces the files that the settings name. */
+    public static void select(List<String> files, ConfigurableEnvironment environment) {
+        Map<String, Object> list = new HashMap<>();
+        for (int index = 0; index < files.size(); index++) {
+            list.put(SETTING + "[" + index + "]", files.get(index));
+        }
+        environment.getPropertySources().addFirst(new MapPropertySource("queue files", list));
+    }
+
+    /**
+     * Runs the checks of {@link #initialize}, and reports what a start would log about the templates.
+     *
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line
+     */
+    public void check(GenericApplicationContext context, Consumer<String> info, Consumer<String> warning) {
+        Problems problems = new Problems();
+        GivenFiles given = read(context.getEnvironment(), problems);
+        new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context)
+                .read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems)
+                .reportTemplates(info, warning);
+        problems.throwIfAny(SETTING, given.describe());
+    }
+
+    private GivenFiles read(ConfigurableEnvironment environment, Problems problems) {
+        List<QueueFile> yaml = QueueFile.allOf(environment).stream()
+                .filter(file -> !file.isElasticMq())
+                .toList();
+        return GivenFiles.read(yaml, converted, problems);
     }
 }

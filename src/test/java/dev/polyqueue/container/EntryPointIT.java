@@ -152,7 +152,7 @@ class EntryPointIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"backup", "restore"})
+    @CsvSource({"backup", "restore", "validate"})
     void polyqueuesOwnCommandsArePassedOn(String command) throws Exception {
         executable("bin/java", "#!/bin/sh\necho \"$@\"");
         ProcessBuilder builder = TestEnvironment.process(

@@ -29,11 +29,12 @@ public final class Usage {
               --polyqueue.ephemeral=true      The same, on a free port, until stdin closes
 
             Commands:
-              backup <file>   Save all queues and messages, even while the server runs
-              restore <file>  Load a backup into an empty database or data directory
-              lease           Reserve a test server and print its URL, until stdin closes
-              status, stop    List the kept test servers, or stop them and delete their data
-              prepare         Fill the cache that speeds up their start, for CI to save
+              validate <file>...  Check queue files and templates, without a database
+              backup <file>       Save all queues and messages, even while the server runs
+              restore <file>      Load a backup into an empty database or data directory
+              lease               Reserve a test server and print its URL until stdin closes
+              status, stop        List the kept test servers, or stop and delete them
+              prepare             Fill the cache that speeds up their start, for CI to save
 
             """ + ALL_SETTINGS + "\n";
 

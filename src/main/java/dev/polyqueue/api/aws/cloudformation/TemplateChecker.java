@@ -208,7 +208,9 @@ record TemplateChecker(Findings findings) {
     private boolean reportIfStray(Entry entry) {
         String type = Value.text(entry.value().at(TYPE));
         boolean isEvent = Schema.EVENTS.containsKey(type) && entry.value().at(PROPERTIES) != null;
-        boolean isStray = isEvent || Schema.TYPES.containsKey(type);
+        boolean isStray = (isEvent || Schema.TYPES.containsKey(type))
+                && !Schema.ATTRIBUTES.contains(entry.key()) // a property may name a type too
+                && entries(entry.value()).stream().allMatch(inner -> Schema.ATTRIBUTES.contains(inner.key()));
         if (isStray) {
             reportIndentation(entry, isEvent ? "Events" : "Resources");
         }

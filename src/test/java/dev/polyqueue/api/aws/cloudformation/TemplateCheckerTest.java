@@ -152,7 +152,7 @@ class TemplateCheckerTest {
             S3::Bucket       | SES::Topic
             S3::Bucket       | Serverless::WebFunction
             S3::Bucket       | S3::Bucket, properties: {}
-            AWS::S3::Bucket  | Custom::Queue
+            AWS::S3::Bucket  | Custom::Queue, Properties: {Type: AWS::SQS::Queue}
             Outputs:         | Constants: {a: b}~Outputs:
             """)
     void whatAwsAcceptsOrMayAddChangesNothing(String part, String replacement) {

@@ -28,7 +28,8 @@ public final class ElasticMqConfiguration {
         return apply(context, log::warn);
     }
 
-    static Map<String, Value> apply(GenericApplicationContext context, Consumer<String> warn) {
+    /** Like {@link #apply(GenericApplicationContext)}, but passes the warnings on. */
+    public static Map<String, Value> apply(GenericApplicationContext context, Consumer<String> warn) {
         ConfigSources sources = new ConfigSources(context.getEnvironment());
         if (sources.isEmpty()) {
             return Map.of();

@@ -1,0 +1,85 @@
+package dev.polyqueue.provisioning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestEnvironment;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command {@code validate} as a process. */
+@Slow
+class ValidateCommandIT {
+
+    private static final String WITH_WARNING = """
+            Parameters: {Name: {Type: String}}
+            Resources:
+              Q: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref Name, FifoQueue: false}}
+            """;
+    private static final String PARAMETER = "--polyqueue.aws.template-parameters=Name=named";
+
+    @TempDir
+    private Path folder;
+
+    private Path file(String name, String text) {
+        return QueueFileFixture.file(folder, name, text);
+    }
+
+    private static List<String> validate(int status, Object... arguments) throws Exception {
+        List<String> command = new ArrayList<>(ServerProcess.command());
+        command.add("validate");
+        Stream.of(arguments).map(Object::toString).forEach(command::add);
+        Process process =
+                TestEnvironment.process(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(status);
+        return output.lines().toList();
+    }
+
+    @Test
+    void validFilesOfEveryKindPassWithTheirWarningsAndWithoutADatabase() throws Exception {
+        Path queues = file("a,b.yaml", DocumentedExamples.yaml());
+        Path template = file("t.yaml", WITH_WARNING);
+        Path elasticMq = file("elasticmq.conf", "aws.region = us-east-1\nqueues.uploads { dealy = 1s }");
+        Path data = folder.resolve("data");
+
+        List<String> lines = validate(
+                0, queues, template, elasticMq, PARAMETER, "--polyqueue.data-dir=" + data, "--polyqueue.queues=other");
+
+        assertThat(lines)
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("Warning: " + elasticMq + ":2: ignored"),
+                        line -> assertThat(line).isEqualTo("Loaded 1 queue from " + template),
+                        line -> assertThat(line).startsWith("Warning: " + template + ":3:76: Q has FifoQueue"),
+                        line -> assertThat(line).startsWith("No errors in " + queues));
+        assertThat(data).doesNotExist();
+    }
+
+    @Test
+    void theErrorsInAllFilesAreListedWithTheirPositions() throws Exception {
+        Path queues = file("q.yaml", "sqs: {queues: [{name: a, DelaySeconds: 1000}]}\nmns: {queus: []}");
+        Path template = file("t.yaml", "Resources: {Q: {Type: AWS::SQS::queue}}");
+
+        assertThat(validate(1, queues, template))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("3 errors in " + queues + ", " + template),
+                        line -> assertThat(line).startsWith(queues + ":1:40: DelaySeconds must be"),
+                        line -> assertThat(line).startsWith(queues + ":2:7: unknown key"),
+                        line -> assertThat(line).startsWith(template + ":1:23: unknown resource type"));
+    }
+
+    @Test
+    void aMissingFileDoesNotPass() throws Exception {
+        assertThat(validate(1, folder.resolve("none.yaml")))
+                .singleElement()
+                .asString()
+                .contains("none.yaml, but there is no such file");
+        assertThat(validate(2, "")).singleElement().asString().startsWith("Usage: ");
+    }
+}
