@@ -43,7 +43,8 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     public void initialize(GenericApplicationContext context) {
         Problems problems = new Problems();
         GivenFiles given = read(context.getEnvironment(), problems);
-        DeclaredQueues queues = new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context);
+        DeclaredQueues queues =
+                new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context);
         context.registerBean(DeclaredQueues.class, () -> queues);
         context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
         if (!given.names().isEmpty()) {

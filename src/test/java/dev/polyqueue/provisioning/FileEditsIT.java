@@ -342,6 +342,21 @@ class FileEditsIT extends RestartFixture {
     }
 
     @Test
+    void aStoredFifoQueueMustBeDeletedBeforeItCanHaveConsumerGroups() {
+        String file = "oci: {queues: [{displayName: q, compartmentId: c, %s}]}";
+        String standard = file.formatted("capabilities: [{type: CONSUMER_GROUPS}], consumerGroups: [{displayName: g}]");
+        start(file.formatted("queueType: FIFO"));
+
+        assertThatThrownBy(() -> start(standard))
+                .hasMessageContaining("q.yaml:1:16: The stored queue q is a FIFO queue")
+                .hasMessageContaining("delete the stored queue first");
+
+        assertThat(start(file.formatted("queueType: FIFO"))).contains("1 unchanged");
+        emptyServer();
+        assertThat(start(standard)).contains("2 created");
+    }
+
+    @Test
     void forwardingCanChangeItsDirection() {
         start("sqs: {queues: [{name: a, copyTo: b}, {name: b}]}");
         start("sqs: {queues: [{name: a}, {name: b, copyTo: a}]}");
@@ -438,7 +453,9 @@ class FileEditsIT extends RestartFixture {
         upload(withPolicy);
         QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", "q");
         Runnable setByKey = () -> server.bean(QueueService.class)
-                .change(key, queue -> queue.withAttributes(OwnerResolver.keep(Map.of("Owner", "k"), queue.attributes())));
+                .change(
+                        key,
+                        queue -> queue.withAttributes(OwnerResolver.keep(Map.of("Owner", "k"), queue.attributes())));
         setByKey.run();
 
         assertThat(start(withPolicy)).contains("Changed SQS queue q: RedrivePolicy no longer depends on a key");

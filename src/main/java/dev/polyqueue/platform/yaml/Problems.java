@@ -113,8 +113,8 @@ public final class Problems {
         if (!found.isEmpty()) {
             String number = found.size() > MAX_LISTED ? "more than " + MAX_LISTED : Integer.toString(found.size());
             String list = lines().stream().map(PrintableLog::escape).collect(Collectors.joining("\n"));
-            throw new InvalidSettingException(
-                    setting + ": " + number + (found.size() == 1 ? " error in " : " errors in ") + files + ":\n" + list);
+            String errors = number + (found.size() == 1 ? " error in " : " errors in ");
+            throw new InvalidSettingException(setting + ": " + errors + files + ":\n" + list);
         }
     }
 

@@ -95,6 +95,12 @@ class OciProvisioner {
     void check(Finder finder, DeclaredQueue declared, Edits edits) {
         finder.find(declared).ifPresent(existing -> {
             checkNotDeleting(existing);
+            if (existing.isFifo()
+                    && Capabilities.of(declared.details().capabilities()).supportsConsumerGroups()) {
+                throw OciErrors.conflict("The stored queue " + existing.displayName()
+                        + " is a FIFO queue, and cannot become a standard one with consumer groups. Start with the"
+                        + " earlier declaration and delete the stored queue first, or choose another displayName");
+            }
             revise(declared, existing, edits, accept(existing.account(), OperationType.UPDATE_QUEUE));
         });
     }

@@ -170,7 +170,8 @@ class TemplateCheckerTest {
 
         assertThat(problems.lines()).isEmpty();
         assertThat(converted.warnings())
-                .containsExactly("t.yaml:13:20: skipping Compression, which is not a known property of AWS::SQS::Queue");
+                .containsExactly(
+                        "t.yaml:13:20: skipping Compression, which is not a known property of AWS::SQS::Queue");
     }
 
     @Test
