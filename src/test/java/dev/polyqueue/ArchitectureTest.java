@@ -459,6 +459,7 @@ class ArchitectureTest {
                     "api.oci.resource.DeletedResourceFinder",
                     "admin.testtools.account.AccountProvisioner",
                     "platform.openapi.Supplement",
+                    "provisioning.FileRecord",
                     // Streams with other syntax rules
                     "api.aws.filter.Element",
                     "api.aws.lambda.invoke.ErrorObject")))

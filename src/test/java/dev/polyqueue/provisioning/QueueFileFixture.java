@@ -87,6 +87,8 @@ final class QueueFileFixture {
     static void restart(TestServer server, String setting) {
         try (GenericApplicationContext context = new GenericApplicationContext()) {
             context.getEnvironment().merge(server.bean(ConfigurableEnvironment.class));
+            // The server's view of its sources would hide the setting
+            context.getEnvironment().getPropertySources().remove("configurationProperties");
             context.getBeanFactory().setParentBeanFactory(server.beans());
             read(context, setting).refresh();
         } catch (ApplicationContextException failed) {

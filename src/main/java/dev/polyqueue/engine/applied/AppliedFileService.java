@@ -19,10 +19,12 @@ public class AppliedFileService {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final AppliedFileRepository repository;
+    private final AppliedFileLock lock;
     private final ClockRegistry clocks;
 
-    AppliedFileService(AppliedFileRepository repository, ClockRegistry clocks) {
+    AppliedFileService(AppliedFileRepository repository, AppliedFileLock lock, ClockRegistry clocks) {
         this.repository = repository;
+        this.lock = lock;
         this.clocks = clocks;
     }
 
@@ -33,7 +35,7 @@ public class AppliedFileService {
      */
     public void exclusively(Runnable work) {
         Deadline deadline = Deadline.after(MAX_WAIT);
-        while (!repository.tryWithLock(MAX_TURN, work)) {
+        while (!lock.tryWithLock(MAX_TURN, work)) {
             if (deadline.hasPassed()) {
                 throw StoreUnavailableException.timedOut();
             }

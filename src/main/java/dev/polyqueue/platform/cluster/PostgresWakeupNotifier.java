@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionOperations;
  * Wakes other servers through LISTEN and NOTIFY. A notifying transaction holds an instance-wide PostgreSQL lock while
  * it commits, so wake-ups are batched into at most one NOTIFY every 10 ms.
  *
- * <p>The listener is the only part of the server that holds on to a connection and needs its own session.
+ * <p>The listener is the only part of a running server that holds on to a connection and needs its own session.
  */
 final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
 
