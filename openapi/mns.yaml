@@ -2750,7 +2750,9 @@ components:
                 Code:
                   anyOf:
                   - $ref: "#/components/schemas/RequestProblem"
-                  - const: MalformedXML
+                  - enum:
+                    - MalformedXML
+                    - QueueNumExceededLimit
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -2955,7 +2957,9 @@ components:
                   anyOf:
                   - $ref: "#/components/schemas/RequestProblem"
                   - $ref: "#/components/schemas/TopicNameProblem"
-                  - const: MalformedXML
+                  - enum:
+                    - MalformedXML
+                    - QueueNumExceededLimit
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -3036,6 +3040,7 @@ components:
                     - MalformedXML
                     - EndpointInvalid
                     - QueueNameLengthError
+                    - QueueNumExceededLimit
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>MalformedXML</Code>

@@ -1064,7 +1064,7 @@ components:
                   Code:
                     anyOf:
                       - {$ref: '#/components/schemas/RequestProblem'}
-                      - {const: MalformedXML}
+                      - enum: [MalformedXML, QueueNumExceededLimit]
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1246,7 +1246,7 @@ components:
                     anyOf:
                       - {$ref: '#/components/schemas/RequestProblem'}
                       - {$ref: '#/components/schemas/TopicNameProblem'}
-                      - {const: MalformedXML}
+                      - enum: [MalformedXML, QueueNumExceededLimit]
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1317,7 +1317,7 @@ components:
                       - {$ref: '#/components/schemas/RequestProblem'}
                       - {$ref: '#/components/schemas/TopicNameProblem'}
                       - {$ref: '#/components/schemas/SubscriptionNameProblem'}
-                      - enum: [MalformedXML, EndpointInvalid, QueueNameLengthError]
+                      - enum: [MalformedXML, EndpointInvalid, QueueNameLengthError, QueueNumExceededLimit]
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>MalformedXML</Code>

@@ -98,7 +98,7 @@ class ElasticMqController {
 
     /** The SQS queues in all regions that clients can reach, by name. */
     private Stream<Queue> ofDefaultAccount() {
-        return queues.ofAccount(settings.account()).stream()
+        return queues.outlines(settings.account()).stream()
                 .filter(queue -> queue.key().provider() == Provider.AWS)
                 .filter(queue -> !settings.oneRegion() || queue.key().region().equals(settings.region()))
                 .sorted(Comparator.comparing(queue -> queue.key().name()));

@@ -3,6 +3,7 @@ package dev.polyqueue.admin;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -58,6 +59,9 @@ class InvalidRequestAdvice {
     private static Problem problem(EngineException failure) {
         if (failure instanceof OverloadedException) {
             return Problem.of(429, "TooManyRequests", "The server is busy. Try again");
+        }
+        if (failure instanceof DefinitionLimitException) {
+            return Problem.of(400, "LimitExceeded", String.valueOf(failure.getMessage()));
         }
         return failure instanceof QueueNotFoundException
                 ? Problem.of(404, "NotFound", "The queue was just deleted")

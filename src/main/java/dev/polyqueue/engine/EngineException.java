@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class EngineException extends RuntimeException
         permits AttemptNotRepeatableException,
                 ChannelBusyException,
+                DefinitionLimitException,
                 OverloadedException,
                 QueueChangedException,
                 QueueNotFoundException,

@@ -4,6 +4,8 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.SteadyClock;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
+import dev.polyqueue.engine.transaction.DefinitionSizeRepository;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,6 +23,11 @@ class EngineConfiguration {
     @Bean
     MemoryBudget memoryBudget(PolyqueueSettings settings) {
         return new MemoryBudget(settings.memoryBudgetBytes());
+    }
+
+    @Bean
+    DefinitionLimit definitionLimit(DefinitionSizeRepository sizes, PolyqueueSettings settings) {
+        return new DefinitionLimit(sizes, settings.definitionLimitBytes());
     }
 
     @Bean

@@ -107,6 +107,11 @@ class ListingPoolIT {
                 argumentSet("OCI queues", request(OCI + "/queues"), "ListQueues", Errors.OCI),
                 argumentSet("OCI lookup", request(OCI + "/queues?displayName=listed"), "ListQueues", Errors.OCI),
                 argumentSet("OCI consumer groups", request(OCI + "/consumerGroups"), "ListConsumerGroups", Errors.OCI),
+                argumentSet(
+                        "OCI queue's consumer groups",
+                        request(OCI + "/consumerGroups?queueId=" + ociQueue),
+                        "ListConsumerGroups",
+                        Errors.OCI),
                 argumentSet("OCI work requests", request(OCI + "/workRequests"), "ListWorkRequests", Errors.OCI),
                 argumentSet("MNS queues with meta", mns("/queues").header(meta, "true"), "ListQueue", Errors.MNS),
                 argumentSet("MNS topics with meta", mns("/topics").header(meta, "true"), "ListTopic", Errors.MNS),
@@ -220,7 +225,6 @@ class ListingPoolIT {
                             management("ListSubscriptionByTopic&TopicName=listed"),
                             request(OCI + "/queues/" + ociQueue),
                             request(OCI + "/queues?id=" + ociQueue),
-                            request(OCI + "/consumerGroups?queueId=" + ociQueue),
                             request(OCI + "/consumerGroups?id=" + ociGroup),
                             request(OCI + "/workRequests/" + workRequest),
                             request(OCI + "/workRequests?workRequestId=" + workRequest)))

@@ -596,6 +596,53 @@ class MemoryLimitIT {
         assertThat(Clients.messagesIn(sqs, queueUrls.get(8))).isZero();
     }
 
+    @Test
+    void aTopicWithAsManyLargeFiltersAsTheLimitAllowsSurvivesAFloodOfReads() {
+        RawCalls calls = new RawCalls(server.url());
+        String topic = createTopic("filled", Map.of());
+        String subscribe = "Subscribe&Protocol=sms&TopicArn=" + topic + "&Attributes.entry.1.key=FilterPolicy"
+                + "&Attributes.entry.1.value={\"a\":[\"" + "x".repeat(250_000) + "\"]}&Endpoint=";
+        try {
+            String subscription = RawCalls.element(calls.sns(subscribe + "1"), "SubscriptionArn");
+            assertThat(IntStream.range(2, 100).mapToObj(i -> Http.send(calls.sns(subscribe + i))))
+                    .last()
+                    .satisfies(refused -> assertThat(refused.body()).contains("SubscriptionLimitExceeded"));
+
+            for (String read : List.of(
+                    "GetTopicAttributes&TopicArn=" + topic,
+                    "GetSubscriptionAttributes&SubscriptionArn=" + subscription,
+                    "ListSubscriptionsByTopic&TopicArn=" + topic,
+                    "ListSubscriptions")) {
+                assertThat(statusesOfSimultaneous(CLIENTS, rawGet("/?Version=2010-03-31&Action=" + read)))
+                        .containsOnly(200);
+            }
+            assertThat(statusesOfSimultaneous(CLIENTS, rawGet("/_polyqueue/topics/filled?api=sns")))
+                    .contains(200)
+                    .isSubsetOf(200, 429);
+        } finally {
+            sns.deleteTopic(delete -> delete.topicArn(topic));
+        }
+    }
+
+    /** As if a server with a higher limit had stored them. Few and huge queues take less time than many large ones. */
+    @Test
+    void queuesThatAreLargerThanTheHeapCanBeListedReadAndDeleted() {
+        List<String> urls = IntStream.range(0, 200)
+                .mapToObj(i -> Clients.createQueue(sqs, "padded-" + i))
+                .toList();
+        database.jdbc().update("""
+                UPDATE queue SET attributes = attributes || jsonb_build_object('RedriveAllowPolicy',
+                    '{"redrivePermission":"allowAll"}' || repeat(' ', 1250000))
+                WHERE name LIKE 'padded-%'""");
+
+        assertThat(get("/_polyqueue/queues?search=padded-").body()).contains("padded-0");
+        assertThat(get("/statistics/queues").body()).contains("padded-199");
+        urls.forEach(url -> sqs.listQueueTags(list -> list.queueUrl(url)));
+        urls.forEach(url -> sqs.deleteQueue(delete -> delete.queueUrl(url)));
+
+        assertThat(Clients.createQueue(sqs, "after-padded")).endsWith("after-padded");
+    }
+
     /** Returns the URL of the new queue. */
     private static String subscribeQueue(String topic, String name, String scope, String policy) {
         String queueUrl = Clients.createQueue(sqs, name);

@@ -97,6 +97,10 @@ public final class OciErrors {
         return new OciException(413, "PayloadTooLarge", "The request must not be larger than " + maxBytes + " bytes");
     }
 
+    public static OciException limitExceeded(String message) {
+        return new OciException(400, "LimitExceeded", message);
+    }
+
     public static OciException tooManyRequests(String message) {
         return new OciException(429, "TooManyRequests", message);
     }

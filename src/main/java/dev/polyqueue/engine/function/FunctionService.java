@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import jakarta.persistence.EntityManager;
 import java.time.Instant;
@@ -31,6 +32,7 @@ public class FunctionService {
     private final FunctionRegistry registry;
     private final TransactionRunner transactions;
     private final ChangeCounter changes;
+    private final DefinitionLimit limit;
     private final WakeupNotifier wakeupNotifier;
     private final ClockRegistry clocks;
 
@@ -44,6 +46,7 @@ public class FunctionService {
             FunctionRegistry registry,
             TransactionRunner transactions,
             ChangeCounter changes,
+            DefinitionLimit limit,
             WakeupNotifier wakeupNotifier,
             ClockRegistry clocks) {
         this.functions = functions;
@@ -52,6 +55,7 @@ public class FunctionService {
         this.registry = registry;
         this.transactions = transactions;
         this.changes = changes;
+        this.limit = limit;
         this.wakeupNotifier = wakeupNotifier;
         this.clocks = clocks;
     }
@@ -221,6 +225,7 @@ public class FunctionService {
             Optional<T> result = statements.get();
             if (result.isPresent()) {
                 mappings.flush();
+                limit.check();
                 changes.raise();
             }
             return result;

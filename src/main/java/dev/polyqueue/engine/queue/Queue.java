@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,18 @@ public record Queue(
         long modifiedAt,
         long version) {
 
+    private static final int MAX_OUTLINE_CHARS = 1_024;
+
     public Queue {
         allConsumerGroups = List.copyOf(allConsumerGroups);
+    }
+
+    /** A copy for overviews of many queues. It lacks the tags and the long attributes, such as policies. */
+    Queue outline() {
+        Map<String, String> attributes = new HashMap<>(definition.attributes());
+        attributes.values().removeIf(value -> value.length() > MAX_OUTLINE_CHARS);
+        QueueDefinition outline = new QueueDefinition(settings(), attributes, Map.of());
+        return new Queue(id, key, kind, outline, allConsumerGroups, createdAt, modifiedAt, version);
     }
 
     public QueueSettings settings() {

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.queue;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DefinitionCache;
+import dev.polyqueue.engine.transaction.DefinitionWeights;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -17,7 +18,7 @@ import org.springframework.stereotype.Component;
 public class QueueCache {
 
     private final QueueLoader loader;
-    private final DefinitionCache<QueueKey, Queue> cache = new DefinitionCache<>(QueueCache::newer);
+    private final DefinitionCache<QueueKey, Queue> cache = new DefinitionCache<>(QueueCache::newer, QueueCache::weight);
 
     /** By the ordinal of a {@link DeadLetterPolicy}. */
     private final AtomicLongArray changes = new AtomicLongArray(DeadLetterPolicy.values().length);
@@ -94,6 +95,15 @@ public class QueueCache {
             Stream.of(Provider.values()).forEach(this::countChange);
         }
         return changed;
+    }
+
+    private static long weight(Queue queue) {
+        return DefinitionWeights.of(
+                        queue.definition().attributes(), queue.definition().tags())
+                + queue.allConsumerGroups().stream()
+                        .map(ConsumerGroup::definition)
+                        .mapToLong(group -> DefinitionWeights.of(group.attributes(), group.tags()))
+                        .sum();
     }
 
     private static Queue newer(Queue old, Queue fresh) {

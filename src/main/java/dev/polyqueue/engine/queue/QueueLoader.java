@@ -1,9 +1,12 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.queue.QueueRepository.Size;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,6 +25,8 @@ public class QueueLoader {
 
     /** A statement can have only so many parameters. */
     private static final int IDS_PER_QUERY = 1_000;
+
+    private static final int CHARACTERS_PER_QUERY = 1 << 20;
 
     private final QueueRepository repository;
     private final EntityManager entities;
@@ -56,6 +62,27 @@ public class QueueLoader {
         inChunks(wanted.stream().map(QueueVersion::id).toList(), repository::findByIdInOrderByQueueKeyName)
                 .forEach(entity -> queues.add(detach(entity)));
         return queues;
+    }
+
+    /** Reads a few queues at a time, so that their whole definitions are never in memory together. Sorts by ID. */
+    List<Queue> outlines(@Nullable String account) {
+        List<Queue> outlines = new ArrayList<>();
+        List<Long> ids = new ArrayList<>();
+        long characters = 0;
+        for (Iterator<Size> sizes = repository.findSizes(account).iterator(); sizes.hasNext(); ) {
+            Size size = sizes.next();
+            ids.add(size.id());
+            characters += size.characters();
+            if (!sizes.hasNext() || ids.size() == IDS_PER_QUERY || characters >= CHARACTERS_PER_QUERY) {
+                repository
+                        .findByIdInOrderByQueueKeyName(ids)
+                        .forEach(entity -> outlines.add(detach(entity).outline()));
+                ids.clear();
+                characters = 0;
+            }
+        }
+        outlines.sort(Comparator.comparingLong(Queue::id));
+        return outlines;
     }
 
     /** The current versions of those of the queues that still exist. */

@@ -40,8 +40,14 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     List<QueueEntity> findByQueueKeyAccountOrderById(String account);
 
-    @EntityGraph(attributePaths = "consumerGroups")
-    List<QueueEntity> findAllByOrderById();
+    /** @param characters the length of the queue's attributes and tags */
+    record Size(long id, int characters) {}
+
+    @Query("""
+            select q.id, length(cast(q.attributes as String)) + length(cast(q.tags as String)) from QueueEntity q
+            where :account is null or q.queueKey.account = :account
+            """)
+    List<Size> findSizes(@Nullable String account);
 
     @EntityGraph(attributePaths = "consumerGroups")
     @Query("""

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public class QueueService {
     private final QueueLoader loader;
     private final QueueCache cache;
     private final ChangeCounter changes;
+    private final DefinitionLimit limit;
     private final ClockRegistry clocks;
     private final List<QueueListener> listeners;
     private final WakeupNotifier wakeupNotifier;
@@ -56,6 +58,7 @@ public class QueueService {
             QueueLoader loader,
             QueueCache cache,
             ChangeCounter changes,
+            DefinitionLimit limit,
             ClockRegistry clocks,
             List<QueueListener> listeners,
             WakeupNotifier wakeupNotifier) {
@@ -65,6 +68,7 @@ public class QueueService {
         this.loader = loader;
         this.cache = cache;
         this.changes = changes;
+        this.limit = limit;
         this.clocks = clocks;
         this.listeners = List.copyOf(listeners);
         this.wakeupNotifier = wakeupNotifier;
@@ -80,6 +84,15 @@ public class QueueService {
     public Optional<Queue> findAgain(Queue queue) {
         cache.invalidate(queue);
         return cache.find(queue.key());
+    }
+
+    /** Like {@link #find}, but sees at once what another server has changed. */
+    @Transactional(readOnly = true)
+    public Optional<Queue> findCurrent(QueueKey key) {
+        return cache.find(key)
+                .flatMap(queue -> loader.versions(List.of(queue.id())).contains(QueueVersion.of(queue))
+                        ? Optional.of(queue)
+                        : findAgain(queue));
     }
 
     /** Reads a queue from the database, and keeps others from changing it until the transaction ends. */
@@ -98,6 +111,7 @@ public class QueueService {
                 .saveAndFlush(new QueueEntity(
                         draft, now(draft.key()), clocks.service().now()))
                 .toQueue();
+        limit.check();
         active.activate(created);
         changes.raise();
         // Another server may have deleted a queue with this key.
@@ -123,6 +137,17 @@ public class QueueService {
      */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public Optional<Queue> revise(QueueKey key, Function<Queue, Optional<Revision>> revision) {
+        Optional<Queue> revised = reviseState(key, revision);
+        limit.check();
+        return revised;
+    }
+
+    /**
+     * Like {@link #revise}, but exempt from the {@link DefinitionLimit}. Only for an API's own bookkeeping of bounded
+     * size, such as marking a queue as being deleted.
+     */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public Optional<Queue> reviseState(QueueKey key, Function<Queue, Optional<Revision>> revision) {
         return lockForChange(key).flatMap(entity -> {
             Queue before = entity.toQueue();
             return revision.apply(before).map(change -> apply(loader.managed(entity), before, change));
@@ -321,10 +346,14 @@ public class QueueService {
         return detach(repository.findByQueueKeyAccountOrderById(account));
     }
 
-    /** All queues of all accounts. */
+    /**
+     * The {@linkplain Queue#outline outlines} of an account's queues, in any API and region.
+     *
+     * @param account null for all accounts
+     */
     @Transactional(readOnly = true)
-    public List<Queue> all() {
-        return detach(repository.findAllByOrderById());
+    public List<Queue> outlines(@Nullable String account) {
+        return loader.outlines(account);
     }
 
     /**

@@ -26,7 +26,7 @@ class AccountRepository {
             UNION SELECT account FROM work_request UNION SELECT account FROM account_attributes
             UNION SELECT account FROM account_clock UNION SELECT account FROM test_account
             UNION SELECT account FROM remote_function UNION SELECT account FROM event_source_mapping
-            UNION SELECT account FROM created_function
+            UNION SELECT account FROM created_function UNION SELECT account FROM deleted_resource
             """;
 
     private static final String DELETE_MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";

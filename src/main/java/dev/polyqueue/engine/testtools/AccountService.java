@@ -53,7 +53,7 @@ public class AccountService {
 
     /** Deletes all queues, topics, functions, mappings and tasks of an account. */
     public void delete(String account) {
-        List<Queue> before = queues.ofAccount(account);
+        List<Queue> before = queues.outlines(account);
         repository.delete(account);
         replaced(before, List.of(), Set.of());
     }
@@ -84,7 +84,7 @@ public class AccountService {
         after.stream().filter(queue -> changed.contains(queue.id())).forEach(active::activate);
         changes.raise();
         TransactionRunner.afterCommit(() -> {
-            topics.clear();
+            topics.changed();
             queues.replaced(before, after);
         });
     }

@@ -32,11 +32,11 @@ final class ConfirmationStore {
     }
 
     /** Stores a push that is due at once, in the current transaction. */
-    void store(Topic topic, Subscription subscription, Publication.Draft draft) {
+    void store(TopicHeader topic, Subscription subscription, Publication.Draft draft) {
         long now = clocks.now(topic.account());
         Publication publication = new Publication(
                 ids.next(), now, now + topic.definition().retention().toMillis(), draft);
-        NewPush push = new NewPush(new Push(topic, subscription, publication).leaseUntil(now), 0);
+        NewPush push = new NewPush(new PushLease(topic.id(), publication.id(), subscription.id(), now), 0);
         repository.insert(List.of(new Add(topic.id(), List.of(publication), List.of(push))));
         TransactionRunner.afterCommit(() -> {
             backlogs.stored(topic.id());

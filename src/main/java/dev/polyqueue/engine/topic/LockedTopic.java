@@ -1,67 +1,119 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Objects;
-import java.util.function.BiConsumer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A topic whose row is locked by the current transaction; see {@link TopicService#edit}. All changes are committed
- * together. If there are none, nothing is written and no cache is cleared.
+ * together. If there are none, nothing is written. A change reads and writes only the subscriptions that it names.
  */
 public final class LockedTopic {
 
-    private final TopicEntity entity;
-    private final Instant now;
-    private final Runnable save;
-    private final BiConsumer<Subscription, Publication.Draft> confirmations;
+    /** The beans that a locked topic works with. */
+    record Store(
+            TopicRepository topics,
+            SubscriptionRepository subscriptions,
+            TopicLoader loader,
+            TopicCache cache,
+            ConfirmationStore confirmations,
+            ChangeCounter changes,
+            DefinitionLimit limit) {}
 
-    LockedTopic(
-            TopicEntity entity, Instant now, Runnable save, BiConsumer<Subscription, Publication.Draft> confirmations) {
+    private final TopicEntity entity;
+    private final long id;
+    private final Instant now;
+    private final Store store;
+
+    LockedTopic(TopicEntity entity, Instant now, Store store) {
         this.entity = entity;
+        this.id = entity.toRow().id();
         this.now = now;
-        this.save = save;
-        this.confirmations = confirmations;
+        this.store = store;
     }
 
-    /** Returns a snapshot of the topic that includes the changes so far. */
+    public TopicHeader header() {
+        return entity.toRow();
+    }
+
+    /** Returns the topic with all its subscriptions and the changes so far. Prefer {@link #header}. */
     public Topic topic() {
-        return entity.toTopic();
+        return store.cache().find(new TopicVersion(id, entity.toRow().version())).orElseThrow();
+    }
+
+    public Optional<Subscription> subscription(String name) {
+        return store.loader().subscription(id, name);
+    }
+
+    /** See {@link TopicService#findSubscriptionLike}. */
+    public Optional<Subscription> subscriptionLike(Subscription.Draft draft) {
+        return store.loader().subscriptionLike(id, draft);
     }
 
     /** Changes the topic itself, and returns the new snapshot. */
     public Topic define(Topic.TopicDefinition definition) {
         entity.define(definition, now);
-        save.run();
+        entity.raiseVersion();
+        save();
+        store.limit().check();
         return topic();
     }
 
-    /** @throws IllegalArgumentException if the name is taken */
+    /** Adds a subscription, whose name must not be taken. */
     public Subscription subscribe(Subscription.Draft draft) {
-        SubscriptionEntity subscription = new SubscriptionEntity(entity, draft, now);
-        if (entity.subscriptions().putIfAbsent(draft.name(), subscription) != null) {
-            throw new IllegalArgumentException("the subscription " + draft.name() + " exists");
-        }
-        save.run();
-        return subscription.toSubscription();
+        SubscriptionEntity added =
+                store.subscriptions().save(new SubscriptionEntity(id, draft, now, entity.raiseVersion()));
+        save();
+        store.limit().check();
+        return store.loader().detach(added);
     }
 
     /** Changes a subscription. Writes nothing if the definition is unchanged. */
     public Subscription change(Subscription subscription, Subscription.Definition definition) {
-        SubscriptionEntity stored =
-                Objects.requireNonNull(entity.subscriptions().get(subscription.name()));
+        Subscription changed = changeState(subscription, definition);
+        store.limit().check();
+        return changed;
+    }
+
+    /**
+     * Like {@link #change}, but exempt from the {@link DefinitionLimit}. Only for an API's own bookkeeping of bounded
+     * size, such as marking a subscription as confirmed or ended.
+     */
+    public Subscription changeState(Subscription subscription, Subscription.Definition definition) {
+        SubscriptionEntity stored = store.subscriptions()
+                .findByTopicIdAndName(id, subscription.name())
+                .orElseThrow();
         if (!stored.definition().equals(definition)) {
-            stored.define(definition, now);
-            save.run();
+            stored.define(definition, now, entity.raiseVersion());
+            save();
         }
-        return stored.toSubscription();
+        return store.loader().detach(stored);
     }
 
     /** Removes a subscription and its pending pushes, including confirmations. */
     public void unsubscribe(Subscription subscription) {
-        if (entity.subscriptions().remove(subscription.name()) != null) {
-            save.run();
+        remove(List.of(subscription));
+    }
+
+    /** @param time in epoch milliseconds of the account's clock */
+    void removeExpired(long time) {
+        remove(store.subscriptions().findByTopicIdAndExpiresAtLessThanEqual(id, Instant.ofEpochMilli(time)).stream()
+                .map(store.loader()::detach)
+                .toList());
+    }
+
+    private void remove(Collection<Subscription> removed) {
+        List<Long> ids = removed.stream().map(Subscription::id).toList();
+        if (!ids.isEmpty() && store.subscriptions().remove(id, ids) > 0) {
+            entity.raiseVersion();
+            save();
         }
     }
 
@@ -72,21 +124,26 @@ public final class LockedTopic {
      * @param drafts subscriptions to add. If the name is taken, that subscription gets the draft's definition instead
      */
     public void revise(Collection<Subscription> removed, Collection<Subscription.Draft> drafts) {
-        removed.forEach(subscription -> entity.subscriptions().remove(subscription.name()));
-        if (!removed.isEmpty()) {
-            save.run(); // otherwise Hibernate inserts first, while the names are still taken
+        remove(removed);
+        if (drafts.isEmpty()) {
+            return;
         }
+        Map<String, SubscriptionEntity> byName = new HashMap<>();
+        store.subscriptions()
+                .findByTopicIdAndNameIn(
+                        id, drafts.stream().map(Subscription.Draft::name).toList())
+                .forEach(stored -> byName.put(stored.name(), stored));
+        long version = entity.raiseVersion();
         for (Subscription.Draft draft : drafts) {
-            SubscriptionEntity stored = entity.subscriptions().get(draft.name());
+            SubscriptionEntity stored = byName.get(draft.name());
             if (stored == null) {
-                entity.subscriptions().put(draft.name(), new SubscriptionEntity(entity, draft, now));
+                byName.put(draft.name(), store.subscriptions().save(new SubscriptionEntity(id, draft, now, version)));
             } else {
-                stored.define(draft.definition(), now);
+                stored.define(draft.definition(), now, version);
             }
         }
-        if (!drafts.isEmpty()) {
-            save.run();
-        }
+        save();
+        store.limit().check();
     }
 
     /**
@@ -96,6 +153,13 @@ public final class LockedTopic {
      * @param origin as in {@link Publication.Draft}
      */
     public void confirm(Subscription subscription, byte[] body, Attributes attributes, String origin) {
-        confirmations.accept(subscription, new Publication.Draft(body, attributes, null, origin, true));
+        store.confirmations()
+                .store(header(), subscription, new Publication.Draft(body, attributes, null, origin, true));
+    }
+
+    private void save() {
+        store.topics().saveAndFlush(entity); // merges the entity if a read has detached it
+        store.changes().raise();
+        TransactionRunner.afterCommit(store.cache()::changed);
     }
 }

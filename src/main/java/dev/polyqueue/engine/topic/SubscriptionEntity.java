@@ -8,10 +8,8 @@ import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
-import jakarta.persistence.FetchType;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
-import jakarta.persistence.ManyToOne;
 import jakarta.persistence.SequenceGenerator;
 import jakarta.persistence.Table;
 import java.time.Instant;
@@ -30,8 +28,10 @@ class SubscriptionEntity {
     @SequenceGenerator(name = "subscription_number", sequenceName = "subscription_number", allocationSize = 1)
     private Long id;
 
-    @ManyToOne(fetch = FetchType.LAZY)
-    private TopicEntity topic;
+    private long topicId;
+
+    /** The topic's version after the latest change to this subscription. */
+    private long version;
 
     private String name;
     private String endpoint;
@@ -59,8 +59,8 @@ class SubscriptionEntity {
 
     protected SubscriptionEntity() {}
 
-    SubscriptionEntity(TopicEntity topic, Subscription.Draft draft, Instant now) {
-        this.topic = topic;
+    SubscriptionEntity(long topicId, Subscription.Draft draft, Instant now, long version) {
+        this.topicId = topicId;
         this.name = draft.name();
         this.endpoint = draft.endpoint().address();
         this.queue = draft.endpoint().queue();
@@ -69,11 +69,11 @@ class SubscriptionEntity {
         this.queueRegion = location == null ? null : location.region();
         this.format = draft.format();
         this.createdAt = now;
-        define(draft.definition(), now);
+        define(draft.definition(), now, version);
     }
 
-    TopicEntity topic() {
-        return topic;
+    String name() {
+        return name;
     }
 
     Subscription.Definition definition() {
@@ -90,7 +90,8 @@ class SubscriptionEntity {
         return account == null ? null : new Location(account, region);
     }
 
-    final void define(Subscription.Definition definition, Instant now) {
+    final void define(Subscription.Definition definition, Instant now, long topicVersion) {
+        version = topicVersion;
         retry = definition.retry();
         tag = definition.tag();
         deadLetterQueue = definition.deadLetterQueue();

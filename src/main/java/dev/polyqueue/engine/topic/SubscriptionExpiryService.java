@@ -39,16 +39,10 @@ class SubscriptionExpiryService {
             if (expiry.at().toEpochMilli() <= times.of(expiry.account())) {
                 topics.edit(expiry.topic(), locked -> {
                     clockGuard.hold(expiry.account()::equals);
-                    return removeExpired(locked, clocks.now(expiry.account()));
+                    locked.removeExpired(clocks.now(expiry.account()));
+                    return true;
                 });
             }
         }
-    }
-
-    private static boolean removeExpired(LockedTopic locked, long now) {
-        locked.topic().subscriptions().stream()
-                .filter(subscription -> subscription.hasExpired(now))
-                .forEach(locked::unsubscribe);
-        return true;
     }
 }

@@ -22,15 +22,11 @@ public record Topic(
         TopicDefinition definition,
         List<Subscription> subscriptions,
         long createdAt,
-        long modifiedAt) {
+        long modifiedAt)
+        implements TopicHeader {
 
     public Topic {
         subscriptions = List.copyOf(subscriptions);
-    }
-
-    /** The account that owns the topic. All of the topic's times come from this account's clock. */
-    public String account() {
-        return key.account();
     }
 
     public boolean isFifo() {

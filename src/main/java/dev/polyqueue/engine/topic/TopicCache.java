@@ -1,55 +1,178 @@
 package dev.polyqueue.engine.topic;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicLoader.Snapshot;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
-import dev.polyqueue.engine.transaction.DefinitionCache;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DefinitionWeights;
+import dev.polyqueue.engine.transaction.TransactionRunner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** A cache of topics and their subscriptions that is cleared when a topic changes on any server. */
+/**
+ * Holds this server's one copy of each whole topic, which publishers and all other readers share. After a change, a
+ * copy is brought up to date by reading only the subscriptions that have changed.
+ */
 @Component
 public class TopicCache {
 
+    /** Frees the copies of deleted topics, for which nobody may ask again. */
+    private static final Duration MAX_UNUSED = Duration.ofMinutes(10);
+
+    private static final int LOCKS = 16;
+
+    /** @param checked the highest value of {@link #changes} at which the snapshot was known to be current */
+    private record Copy(Snapshot snapshot, AtomicLong checked) {
+
+        Copy newer(Copy other) {
+            return other.snapshot.version() >= snapshot.version() ? other : this;
+        }
+
+        int weight() {
+            Topic topic = snapshot.topic();
+            long bytes = DefinitionWeights.of(
+                    topic.definition().attributes(), topic.definition().tags());
+            for (Subscription each : topic.subscriptions()) {
+                bytes += DefinitionWeights.of(each.definition().attributes(), Map.of())
+                        + each.endpoint().address().length();
+            }
+            return (int) Math.min(bytes, Integer.MAX_VALUE);
+        }
+    }
+
+    /** The copies from one database. A restore repeats versions, so a late read must not store its result anew. */
+    private record Copies(Cache<Long, Copy> byId, Cache<TopicKey, Long> ids) {
+
+        Copies() {
+            this(
+                    builder()
+                            .maximumWeight(DefinitionWeights.MAX_CACHED)
+                            .weigher((Long id, Copy copy) -> copy.weight())
+                            .build(),
+                    builder().build());
+        }
+
+        private static Caffeine<Object, Object> builder() {
+            return Caffeine.newBuilder().expireAfterAccess(MAX_UNUSED).executor(Runnable::run);
+        }
+    }
+
     private final TopicLoader loader;
-    private final DefinitionCache<TopicKey, Topic> byKey = new DefinitionCache<>((old, fresh) -> fresh);
-    private final DefinitionCache<Long, Topic> byId = new DefinitionCache<>((old, fresh) -> fresh);
+    private final Duration maxWait;
+    private final List<ReentrantLock> locks =
+            Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
 
-    TopicCache(TopicLoader loader) {
+    /** Increases whenever this server learns that a topic may have changed. */
+    private final AtomicLong changes = new AtomicLong();
+
+    private volatile Copies copies = new Copies();
+    private volatile long lastChangeNumber = Long.MIN_VALUE;
+
+    TopicCache(TopicLoader loader, DatabaseTimeouts timeouts) {
         this.loader = loader;
+        this.maxWait = timeouts.request();
     }
 
-    /** The topic, from the cache if possible. */
+    /** The topic, without asking the database unless this server has learned of a change. */
     Optional<Topic> find(TopicKey key) {
-        return byKey.cached(key).or(() -> byKey.load(key, () -> loader.find(key)));
+        return Optional.ofNullable(copies.ids().getIfPresent(key))
+                .flatMap(this::cached)
+                .or(() -> findCurrent(key));
     }
 
-    /** The topic with the given subscription, from the cache if possible; empty if either no longer exists. */
+    /** Like {@link #find(TopicKey)}, for the topic of a subscription; empty if either no longer exists. */
     Optional<Topic> find(long topicId, long subscriptionId) {
         Predicate<Topic> hasSubscription =
                 topic -> topic.subscription(subscriptionId).isPresent();
-        return byId.cached(topicId)
+        return cached(topicId)
                 .filter(hasSubscription)
-                .or(() -> byId.load(topicId, () -> loader.find(topicId)).filter(hasSubscription));
+                .or(() -> current(() -> loader.version(topicId)).filter(hasSubscription));
     }
 
-    /** Clears the cache. Must be called after every change. */
+    /** The topic as it is in the database now. */
+    Optional<Topic> findCurrent(TopicKey key) {
+        return current(() -> loader.version(key));
+    }
+
+    /** The topic in this version or a later one; empty if it had to be read and no longer exists. */
+    Optional<Topic> find(TopicVersion wanted) {
+        return atLeast(copies, wanted).map(copy -> copy.snapshot().topic());
+    }
+
+    private Optional<Topic> cached(long id) {
+        return Optional.ofNullable(copies.byId().getIfPresent(id))
+                .filter(copy -> copy.checked().get() == changes.get())
+                .map(copy -> copy.snapshot().topic());
+    }
+
+    private Optional<Topic> current(Supplier<Optional<TopicVersion>> version) {
+        Copies known = copies;
+        long checked = changes.get(); // first, so that a change that the read misses still counts
+        return version.get().flatMap(wanted -> atLeast(known, wanted)).map(copy -> {
+            Topic topic = copy.snapshot().topic();
+            copy.checked().accumulateAndGet(checked, Math::max);
+            known.ids().put(topic.key(), topic.id());
+            return topic;
+        });
+    }
+
+    /**
+     * Simultaneous readers take turns, so that only the first loads the subscriptions. A transaction does not wait,
+     * because it holds a connection that the first reader may need.
+     */
+    private Optional<Copy> atLeast(Copies known, TopicVersion wanted) {
+        Copy copy = known.byId().getIfPresent(wanted.id());
+        if (copy != null && copy.snapshot().version() >= wanted.version()) {
+            return Optional.of(copy);
+        }
+        ReentrantLock lock = locks.get(Math.floorMod(wanted.id(), LOCKS));
+        if (!lock.isHeldByCurrentThread() && !TransactionSynchronizationManager.isActualTransactionActive()) {
+            return Locks.holding(lock, maxWait, () -> atLeast(known, wanted));
+        }
+        return loader.load(wanted.id(), copy == null ? null : copy.snapshot()).map(snapshot -> {
+            Copy loaded = new Copy(snapshot, new AtomicLong(-1));
+            TransactionRunner.afterCommit(() -> known.byId().asMap().merge(wanted.id(), loaded, Copy::newer));
+            return loaded;
+        });
+    }
+
+    /** Makes the next use of each copy check its version. Must be called after every change, before its response. */
+    public void changed() {
+        changes.incrementAndGet();
+    }
+
     @EventListener(DatabaseReplacedEvent.class)
-    public void clear() {
-        byKey.clear();
-        byId.clear();
+    void clear() {
+        copies = new Copies();
     }
 
-    /** Clears the cache if any topic has changed since the last call. Blocks for a database round trip. */
+    /** Notices the changes of other servers. Blocks for a database round trip. */
     @Scheduled(fixedDelay = 500)
     public void refresh() {
-        if (byKey.isEmpty() && byId.isEmpty()) {
+        Copies known = copies;
+        known.byId().cleanUp();
+        known.ids().cleanUp();
+        if (known.byId().asMap().isEmpty()) {
             return; // nothing can be outdated, and a later call still notices the change
         }
         long number = loader.changeNumber();
-        byKey.clearIfChanged(number);
-        byId.clearIfChanged(number);
+        if (number != lastChangeNumber) {
+            lastChangeNumber = number;
+            changed();
+        }
     }
 }

@@ -4,7 +4,6 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
@@ -12,23 +11,19 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
-import jakarta.persistence.MapKey;
-import jakarta.persistence.OneToMany;
 import jakarta.persistence.SequenceGenerator;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.hibernate.annotations.BatchSize;
 import org.hibernate.annotations.ColumnTransformer;
-import org.hibernate.annotations.SortNatural;
+import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.NullUnmarked;
 
-/** A topic with its subscriptions. Everything outside its transaction uses the immutable {@link Topic}. */
+/** A topic. Its row lock also guards its subscriptions. Other code uses the immutable {@link TopicRow}. */
 @Entity
 @Table(name = "topic")
+@DynamicUpdate // a change to a subscription writes only the version
 @NullUnmarked
 class TopicEntity {
 
@@ -61,13 +56,7 @@ class TopicEntity {
     @Enumerated(EnumType.STRING)
     private Topic.DeduplicationScope deduplicationScope;
 
-    /** The subscriptions by name. When topics are listed, their subscriptions are loaded in one batch. */
-    @OneToMany(mappedBy = "topic", cascade = CascadeType.ALL, orphanRemoval = true)
-    @MapKey(name = "name")
-    @SortNatural
-    @BatchSize(size = 1_000)
-    private SortedMap<String, SubscriptionEntity> subscriptions = new TreeMap<>();
-
+    private long version;
     private Instant createdAt;
     private Instant modifiedAt;
 
@@ -100,19 +89,12 @@ class TopicEntity {
         modifiedAt = now;
     }
 
-    Map<String, SubscriptionEntity> subscriptions() {
-        return subscriptions;
+    /** Returns the new version. */
+    long raiseVersion() {
+        return ++version;
     }
 
-    Topic toTopic() {
-        return new Topic(
-                id,
-                key(),
-                definition(),
-                subscriptions.values().stream()
-                        .map(SubscriptionEntity::toSubscription)
-                        .toList(),
-                createdAt.toEpochMilli(),
-                modifiedAt.toEpochMilli());
+    TopicRow toRow() {
+        return new TopicRow(id, key(), definition(), createdAt.toEpochMilli(), modifiedAt.toEpochMilli(), version);
     }
 }

@@ -3,32 +3,90 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import jakarta.persistence.EntityManager;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Loads the topics that {@link TopicCache} does not have. */
+/** Reads topics and subscriptions from the database. */
 @Service
 class TopicLoader {
 
-    private final TopicRepository repository;
+    /** A topic with all changes up to a version, and perhaps some later ones. */
+    record Snapshot(Topic topic, long version) {}
+
+    private final TopicRepository topics;
+    private final SubscriptionRepository subscriptions;
     private final EntityManager entities;
     private final ChangeCounter changes;
 
-    TopicLoader(TopicRepository repository, EntityManager entities, ChangeCounter changes) {
-        this.repository = repository;
+    TopicLoader(
+            TopicRepository topics,
+            SubscriptionRepository subscriptions,
+            EntityManager entities,
+            ChangeCounter changes) {
+        this.topics = topics;
+        this.subscriptions = subscriptions;
         this.entities = entities;
         this.changes = changes;
     }
 
     @Transactional(readOnly = true)
-    public Optional<Topic> find(TopicKey key) {
-        return repository.find(key).map(this::detach);
+    Optional<TopicVersion> version(TopicKey key) {
+        return topics.findVersion(key.provider(), key.account(), key.region(), key.name());
     }
 
     @Transactional(readOnly = true)
-    public Optional<Topic> find(long id) {
-        return repository.findById(id).map(this::detach);
+    Optional<TopicVersion> version(long id) {
+        return topics.findVersion(id);
+    }
+
+    /**
+     * Reads a topic. Its version is read first, so a change that the later statements miss has a higher one.
+     *
+     * @param known an earlier result. Only the subscriptions that have changed since are read
+     */
+    @Transactional(readOnly = true)
+    Optional<Snapshot> load(long id, @Nullable Snapshot known) {
+        return topics.findById(id).map(this::detach).map(row -> {
+            Map<String, Subscription> byName = new TreeMap<>();
+            if (known != null) {
+                Set<Long> remaining = subscriptions.findIds(id);
+                known.topic().subscriptions().stream()
+                        .filter(each -> remaining.contains(each.id()))
+                        .forEach(each -> byName.put(each.name(), each));
+            }
+            subscriptions
+                    .findByTopicIdAndVersionGreaterThan(id, known == null ? -1 : known.version())
+                    .forEach(each -> byName.put(each.name(), detach(each)));
+            return new Snapshot(row.with(List.copyOf(byName.values())), row.version());
+        });
+    }
+
+    @Transactional(readOnly = true)
+    Optional<Subscription> subscription(long topicId, String name) {
+        return isStorable(name)
+                ? subscriptions.findByTopicIdAndName(topicId, name).map(this::detach)
+                : Optional.empty();
+    }
+
+    @Transactional(readOnly = true)
+    Optional<Subscription> subscriptionLike(long topicId, Subscription.Draft draft) {
+        String address = draft.endpoint().address();
+        return isStorable(address)
+                ? subscriptions
+                        .findFirstByTopicIdAndEndpointAndFormat(topicId, address, draft.format())
+                        .map(this::detach)
+                : Optional.empty();
+    }
+
+    /** PostgreSQL accepts no text that contains the null character. */
+    static boolean isStorable(String text) {
+        return text.indexOf('\0') < 0;
     }
 
     /** A number that changes whenever a topic changes on any server. */
@@ -38,9 +96,15 @@ class TopicLoader {
     }
 
     /** Detaches the entity, so that a later lock in the same transaction reads the topic's current state. */
-    Topic detach(TopicEntity entity) {
-        Topic topic = entity.toTopic();
+    TopicRow detach(TopicEntity entity) {
+        TopicRow row = entity.toRow();
         entities.detach(entity);
-        return topic;
+        return row;
+    }
+
+    Subscription detach(SubscriptionEntity entity) {
+        Subscription subscription = entity.toSubscription();
+        entities.detach(entity);
+        return subscription;
     }
 }

@@ -49,23 +49,6 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
     List<String> findPageOfNames(
             Provider provider, String account, String region, String after, String prefix, Limit limit);
 
-    @Query("""
-            select s from SubscriptionEntity s join fetch s.topic t
-            where t.provider = :provider and t.region = :region and s.id > :afterId
-              and cast(function('jsonb_extract_path_text', s.attributes, :attribute) as String) = :value
-            order by s.id
-            """)
-    List<SubscriptionEntity> findSubscriptions(
-            Provider provider, String region, String attribute, String value, long afterId, Limit limit);
-
-    @Query("""
-            select count(s) from SubscriptionEntity s join s.topic t
-            where t.provider = :provider and s.deadLetterQueue = :name
-              and coalesce(s.deadLetterAccount, t.account) = :account
-              and coalesce(s.deadLetterRegion, t.region) = :region
-            """)
-    long countSubscriptionsWithDeadLetterQueue(Provider provider, String account, String region, String name);
-
     /** A topic and the earliest expiry time among its subscriptions. */
     record Expiry(Provider provider, String account, String region, String name, Instant at) {
 
@@ -75,14 +58,26 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
     }
 
     @Query("""
-            select t.provider, t.account, t.region, t.name, min(s.expiresAt) from SubscriptionEntity s join s.topic t
+            select t.provider, t.account, t.region, t.name, min(s.expiresAt)
+            from SubscriptionEntity s join TopicEntity t on t.id = s.topicId
             where s.expiresAt <= :time
             group by t.provider, t.account, t.region, t.name
             """)
     List<Expiry> findExpiries(Instant time);
 
-    List<TopicEntity> findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(String part, Limit limit);
+    @Query("""
+            select t.id, t.version from TopicEntity t
+            where t.provider = :provider and t.account = :account and t.region = :region and t.name = :name
+            """)
+    Optional<TopicVersion> findVersion(Provider provider, String account, String region, String name);
 
-    List<TopicEntity> findByAccountInAndNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(
-            Set<String> accounts, String part, Limit limit);
+    @Query("select t.id, t.version from TopicEntity t where t.id = :id")
+    Optional<TopicVersion> findVersion(long id);
+
+    @Query("""
+            select t.id, t.version from TopicEntity t
+            where (:anyAccount = true or t.account in :accounts) and locate(upper(:part), upper(t.name)) > 0
+            order by t.name, t.account, t.region
+            """)
+    List<TopicVersion> search(boolean anyAccount, Set<String> accounts, String part, Limit limit);
 }

@@ -9,22 +9,31 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
- * Caches things whose changes the {@link ChangeCounter} counts, such as queues and topics. Unlike a general-purpose
+ * Caches things whose changes the {@link ChangeCounter} counts, such as queues. Unlike a general-purpose
  * cache, it stores a value only after the reading transaction has committed, and only if nothing was evicted meanwhile.
  * Missing values are not cached.
  */
 public final class DefinitionCache<K, V> {
 
     private final BinaryOperator<V> newer;
+    private final ToLongFunction<V> weigher;
     private final Map<K, V> values = new ConcurrentHashMap<>();
     private final AtomicLong evictions = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    /** @param newer chooses between the cached value and one that has just been read, in that order */
-    public DefinitionCache(BinaryOperator<V> newer) {
+    /** The weight of all values that were stored since the cache was last cleared, even if they have been evicted. */
+    private long storedWeight;
+
+    /**
+     * @param newer chooses between the cached value and one that has just been read, in that order
+     * @param weigher see {@link DefinitionWeights}. A full cache starts over
+     */
+    public DefinitionCache(BinaryOperator<V> newer, ToLongFunction<V> weigher) {
         this.newer = newer;
+        this.weigher = weigher;
     }
 
     public Optional<V> cached(K key) {
@@ -42,6 +51,10 @@ public final class DefinitionCache<K, V> {
     /** The check and the write are atomic, so that no other thread sees an outdated value. */
     private synchronized void store(K key, V value, long expectedEvictions) {
         if (evictions.get() == expectedEvictions) {
+            if (storedWeight > DefinitionWeights.MAX_CACHED) {
+                clear();
+            }
+            storedWeight += weigher.applyAsLong(value);
             values.merge(key, value, newer);
         }
     }
@@ -60,20 +73,13 @@ public final class DefinitionCache<K, V> {
     public synchronized void clear() {
         evictions.incrementAndGet();
         values.clear();
+        storedWeight = 0;
     }
 
     /**
-     * Clears the cache if the number differs from that of the last call, and returns whether it did.
+     * Evicts the outdated values if the number differs from that of the last call, and returns whether it does.
      *
      * @param changeNumber from {@link ChangeCounter#read}
-     */
-    public boolean clearIfChanged(long changeNumber) {
-        return evictIfChanged(changeNumber, cached -> value -> false);
-    }
-
-    /**
-     * Like {@link #clearIfChanged}, but keeps the values that are still current.
-     *
      * @param check gets the cached values, and may read the database to tell which are current
      */
     public boolean evictIfChanged(long changeNumber, Function<Collection<V>, Predicate<V>> check) {
@@ -93,9 +99,5 @@ public final class DefinitionCache<K, V> {
         });
         lastChangeNumber = changeNumber;
         return true;
-    }
-
-    public boolean isEmpty() {
-        return values.isEmpty();
     }
 }

@@ -26,22 +26,6 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     List<WorkRequestEntity> findPage(
             Provider provider, String account, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
 
-    @Query("""
-            select w from WorkRequestEntity w
-            where w.provider = :provider and w.account = :account and w.operation in :operations and w.acceptedAt > :after
-              and (:part = ''
-                   or locate(:part, cast(function('jsonb_extract_path_text', w.attributes, :attribute) as String)) > 0)
-            order by w.acceptedAt desc, w.id desc
-            """)
-    List<WorkRequestEntity> findLatest(
-            Provider provider,
-            String account,
-            List<String> operations,
-            Instant after,
-            String attribute,
-            String part,
-            Limit limit);
-
     @Modifying
     @Query(
             "update WorkRequestEntity set fingerprint = :fingerprint where provider = :provider and id = :id and retryToken is not null")

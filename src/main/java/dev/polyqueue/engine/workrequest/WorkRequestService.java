@@ -23,10 +23,12 @@ public class WorkRequestService {
             new Position(Instant.parse("9999-01-01T00:00:00Z").toEpochMilli(), "");
 
     private final WorkRequestRepository repository;
+    private final DeletedResourceRepository deleted;
     private final ClockRegistry clocks;
 
-    WorkRequestService(WorkRequestRepository repository, ClockRegistry clocks) {
+    WorkRequestService(WorkRequestRepository repository, DeletedResourceRepository deleted, ClockRegistry clocks) {
         this.repository = repository;
+        this.deleted = deleted;
         this.clocks = clocks;
     }
 
@@ -76,26 +78,24 @@ public class WorkRequestService {
                 .toList();
     }
 
+    /** Adds the request for a deletion, which has no retry token, with the resources that it deletes. */
+    public void addDeletion(WorkRequest request, List<DeletedResource> resources) {
+        repository.saveAndFlush(new WorkRequestEntity(request));
+        resources.forEach(resource -> deleted.put(request, resource));
+    }
+
     /**
-     * Lists the requests for the given operations, newest first.
+     * Reads the {@link DeletedResource#lastState} of one resource.
      *
-     * @param after only requests accepted after this time, in epoch milliseconds
-     * @param part only requests whose {@code attribute} contains this text; empty for all
+     * @param deletedAfter epoch milliseconds
      */
-    public List<WorkRequest> latest(
-            Provider provider,
-            String account,
-            List<String> operations,
-            long after,
-            String attribute,
-            String part,
-            int limit) {
-        return repository
-                .findLatest(
-                        provider, account, operations, Instant.ofEpochMilli(after), attribute, part, Limit.of(limit))
-                .stream()
-                .map(WorkRequestEntity::toWorkRequest)
-                .toList();
+    public Optional<String> lastState(String account, DeletedResource.Kind kind, String id, long deletedAfter) {
+        return deleted.lastState(account, kind, id, deletedAfter);
+    }
+
+    /** Reads the {@link DeletedResource#lastState} of each resource on a page. */
+    public List<String> lastStates(DeletedResourceListing listing) {
+        return deleted.lastStates(listing);
     }
 
     /** Deletes an account's requests for the given operations. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.dispatch;
 
 import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.TreeBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -24,6 +28,9 @@ import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHan
  * limit the wait for a thread apart from the time that a call takes.
  */
 final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
+
+    /** The API operations that change nothing. OCI's GetMessages does, but like every receive it returns a future. */
+    private static final Pattern READ = Pattern.compile("Get|List|Peek|BatchPeek");
 
     private final List<ApiArgumentResolver> resolvers;
     private final ApiResponder responder;
@@ -67,8 +74,23 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
     /** Submits a returned {@link Callable}, so that the rest of Spring MVC sees a future. */
     private class PooledMethod extends ServletInvocableHandlerMethod {
 
+        /** Set if the request changes nothing, so that it may be throttled for the size of its result. */
+        protected @Nullable ApiRequest read;
+
         PooledMethod(HandlerMethod method) {
             super(method);
+        }
+
+        @Override
+        public void invokeAndHandle(
+                ServletWebRequest request, ModelAndViewContainer container, @Nullable Object... provided)
+                throws Exception {
+            // The actuator's endpoints have no controller, and must answer when the budget is full
+            if (request.getHttpMethod().equals(HttpMethod.GET)
+                    && getBeanType().isAnnotationPresent(RestController.class)) {
+                read = ApiRequest.find(request.getRequest());
+            }
+            super.invokeAndHandle(request, container, provided);
         }
 
         @Override
@@ -82,9 +104,14 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                     : admit(result);
         }
 
-        /** Returns the result, or throws to discard it. Runs on the thread that produced it, before it can wait. */
-        @Nullable
-        Object admit(@Nullable Object result) {
+        /**
+         * Reserves memory for a read's response, or throws to discard the result. Runs on the thread that produced it,
+         * before it can wait for another to render it. Received messages count from their claim instead.
+         */
+        private @Nullable Object admit(@Nullable Object result) {
+            if (read != null && !(result instanceof CompletionStage)) {
+                read.reserveForResponse(ResultSize.of(result));
+            }
             return result;
         }
     }
@@ -103,6 +130,9 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 ServletWebRequest request, ModelAndViewContainer container, @Nullable Object... provided) {
             ApiCall current = ApiCall.of(request);
             call = current;
+            if (READ.matcher(Objects.toString(current.action())).lookingAt()) {
+                read = current.request();
+            }
             container.setRequestHandled(true);
             try {
                 responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
@@ -121,15 +151,6 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             return faults == null
                     ? invokeMethod(arguments)
                     : faults.run(Objects.requireNonNull(call), executor, () -> invokeMethod(arguments));
-        }
-
-        @Override
-        @Nullable
-        Object admit(@Nullable Object result) {
-            if (hasMethodAnnotation(LargeRead.class)) {
-                Objects.requireNonNull(call).request().reserveForResponse(ResultSize.of(result));
-            }
-            return result;
         }
 
         private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {

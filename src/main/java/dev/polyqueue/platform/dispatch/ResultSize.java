@@ -39,6 +39,9 @@ final class ResultSize {
         if (value instanceof HttpEntity<?> entity) {
             return of(entity.getBody());
         }
+        if (value instanceof byte[] bytes) {
+            return bytes.length;
+        }
         if (value instanceof Collection<?> items) {
             return items.stream().mapToLong(ResultSize::of).sum();
         }

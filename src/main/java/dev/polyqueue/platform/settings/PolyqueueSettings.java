@@ -52,6 +52,8 @@ import org.springframework.util.unit.DataSize;
  *     heap, whichever is less
  * @param memoryBudget the memory limit for messages in requests and responses. At the limit, receives return fewer
  *     messages and requests are throttled. Defaults to one eighth of the heap. The minimum is {@code 8MB}
+ * @param definitionLimit the size limit for all stored queues, topics, subscriptions and mappings together. At the
+ *     limit, requests that would add to them are refused. Defaults to one twelfth of the heap
  * @param tls the server's certificate
  * @param cluster how servers that share a database work together
  */
@@ -78,6 +80,7 @@ public record PolyqueueSettings(
         @Nullable Boolean testTools,
         @Nullable DataSize historySize,
         @Nullable DataSize memoryBudget,
+        @Nullable DataSize definitionLimit,
         @DefaultValue Database database,
         @DefaultValue TlsSettings tls,
         @DefaultValue Cluster cluster) {
@@ -181,6 +184,9 @@ public record PolyqueueSettings(
         if (memoryBudget != null && memoryBudget.toBytes() < MemoryBudget.MIN_BYTES) {
             throw new InvalidSettingException("polyqueue.memory-budget must be at least 8MB");
         }
+        if (definitionLimit != null && definitionLimit.isNegative()) {
+            throw new InvalidSettingException("polyqueue.definition-limit must not be negative");
+        }
     }
 
     /** Reads the settings before any beans exist, since the database starts first. */
@@ -218,6 +224,11 @@ public record PolyqueueSettings(
         return memoryBudget == null
                 ? Math.max(MemoryBudget.MIN_BYTES, Runtime.getRuntime().maxMemory() / 8)
                 : memoryBudget.toBytes();
+    }
+
+    /** The limit for all stored definitions, in bytes. */
+    public long definitionLimitBytes() {
+        return definitionLimit == null ? Runtime.getRuntime().maxMemory() / 12 : definitionLimit.toBytes();
     }
 
     public Path dataDirectory() {

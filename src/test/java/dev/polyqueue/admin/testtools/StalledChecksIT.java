@@ -127,7 +127,7 @@ class StalledChecksIT {
                 oci.get("/workRequests/" + work).at("/resources/0/identifier").asString();
         TestAccount owner = TestAccount.on(
                 server,
-                server.bean(QueueService.class).all().stream()
+                server.bean(QueueService.class).outlines(null).stream()
                         .filter(each -> each.key().provider() == Provider.OCI)
                         .filter(each -> queue.contains(each.key().name()))
                         .findAny()

@@ -79,7 +79,6 @@ class MnsAccessIT {
         TopicKey key = new TopicKey(Provider.ALIBABA, Mns.ACCOUNT, "cn-local", topic.substring("/topics/".length()));
         Subscription subscription = server.bean(TopicService.class)
                 .subscribe(key, new SubscribeRequest(receiver.url(), null, null, null).toDraft("s"))
-                .flatMap(subscribed -> subscribed.subscription("s"))
                 .orElseThrow();
 
         send("OWNER", "POST", topic + "/messages", MESSAGE).is(201);

@@ -65,7 +65,8 @@ final class TopicFixture {
     Topic subscribe(Topic topic, String name, Endpoint endpoint, RetrySchedule retry, @Nullable String tag) {
         Subscription.Draft draft =
                 new Subscription.Draft(name, endpoint, "PLAIN", new Subscription.Definition(retry, tag));
-        return topics.subscribe(topic.key(), draft).orElseThrow();
+        topics.subscribe(topic.key(), draft).orElseThrow();
+        return topics.find(topic.key()).orElseThrow();
     }
 
     /** A topic with one subscription to an endpoint outside. */

@@ -74,8 +74,6 @@ class TopicsIT {
         Subscription.Definition red = new Subscription.Definition(RetrySchedule.EXPONENTIAL_DECAY, "red");
         assertThat(topics.changeSubscription(topic.key(), "s", before -> red)
                         .orElseThrow()
-                        .subscription("s")
-                        .orElseThrow()
                         .definition())
                 .isEqualTo(red);
         assertThat(topics.changeSubscription(topic.key(), "other", before -> red))
@@ -110,10 +108,11 @@ class TopicsIT {
     void unsubscribingASecondTimeSucceeds() {
         Topic topic = engine.createFor("x", RetrySchedule.BACKOFF);
 
-        assertThat(topics.unsubscribe(topic.key(), "s").orElseThrow().subscriptions())
-                .isEmpty();
-        assertThat(topics.unsubscribe(topic.key(), "s")).isPresent();
-        assertThat(topics.unsubscribe(TopicFixture.newKey(), "s")).isEmpty();
+        topics.unsubscribe(topic.key(), "s");
+        topics.unsubscribe(topic.key(), "s");
+        topics.unsubscribe(TopicFixture.newKey(), "s");
+
+        assertThat(topics.findCached(topic.key()).orElseThrow().subscriptions()).isEmpty();
     }
 
     @Test
@@ -131,7 +130,7 @@ class TopicsIT {
         Topic topic = engine.create();
         List<String> names =
                 IntStream.range(0, 8).mapToObj(number -> "s" + number).toList();
-        Function<String, Optional<Topic>> subscribe = name ->
+        Function<String, Optional<Subscription>> subscribe = name ->
                 topics.subscribe(topic.key(), new Subscription.Draft(name, Endpoint.external("x"), "PLAIN", ALWAYS));
 
         assertThat(atOnce(names, subscribe)).doesNotContain(Optional.empty());
@@ -139,7 +138,10 @@ class TopicsIT {
                 .extracting(Subscription::name)
                 .containsExactlyElementsOf(names);
 
-        assertThat(atOnce(names, name -> topics.unsubscribe(topic.key(), name))).doesNotContain(Optional.empty());
+        atOnce(names, name -> {
+            topics.unsubscribe(topic.key(), name);
+            return name;
+        });
         assertThat(topics.find(topic.key()).orElseThrow().subscriptions()).isEmpty();
     }
 
@@ -156,13 +158,9 @@ class TopicsIT {
         for (String name : List.of("b%2", "a1", "b_3", "b1", "B1")) {
             topics.create(new TopicKey(Provider.AWS, account, "r", name), TopicFixture.DEFINITION);
         }
-        topics.subscribe(
-                new TopicKey(Provider.AWS, account, "r", "b1"),
-                new Subscription.Draft("s", Endpoint.external("x"), "PLAIN", ALWAYS));
 
-        List<Topic> first = topics.list(new TopicListing(Provider.AWS, account, "r", "b", null, 2));
+        List<TopicHeader> first = topics.list(new TopicListing(Provider.AWS, account, "r", "b", null, 2));
         assertThat(first).extracting(topic -> topic.key().name()).containsExactly("b%2", "b1");
-        assertThat(first.get(1).subscriptions()).hasSize(1);
         assertThat(topics.list(new TopicListing(Provider.AWS, account, "r", "b", "b1", 2)))
                 .extracting(topic -> topic.key().name())
                 .containsExactly("b_3");

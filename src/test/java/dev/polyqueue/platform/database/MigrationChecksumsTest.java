@@ -21,7 +21,8 @@ class MigrationChecksumsTest {
     private static final Map<String, String> LANDED = Map.ofEntries(
             Map.entry("V1__baseline.sql", "c2e64681"),
             Map.entry("V2__unify_formats.sql", "e0200532"),
-            Map.entry("V3__applied_file.sql", "cfbed448"));
+            Map.entry("V3__applied_file.sql", "cfbed448"),
+            Map.entry("V4__definition_limit.sql", "2fce8c39"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -43,6 +43,7 @@ class LargeReadIT {
     private static MemoryBudget budget;
     private static String topic;
     private static String subscription;
+    private static String listedMapping;
 
     @BeforeAll
     static void storeLargeData() {
@@ -80,7 +81,7 @@ class LargeReadIT {
             ok(post(OCI + "/consumerGroups", """
                     {"displayName": "group", "queueId": "%s", %s}""".formatted(queueId, tags)));
         }
-        createMapping("listed");
+        listedMapping = createMapping("listed");
 
         // White space does not count toward a policy's size limit
         String padding = "%20".repeat(70_000);
@@ -121,6 +122,8 @@ class LargeReadIT {
                 argumentSet("SNS text messages", request("/_aws/sns/sms-messages"), "Throttling"),
                 argumentSet("OCI queues", request(OCI + "/queues"), "TooManyRequests"),
                 argumentSet("OCI consumer groups", request(OCI + "/consumerGroups"), "TooManyRequests"),
+                argumentSet("Lambda mapping", request(MAPPINGS + "/" + listedMapping), "Rate exceeded"),
+                argumentSet("Console topic", request("/_polyqueue/topics/large?api=sns"), "TooManyRequests"),
                 argumentSet("Lambda mappings", request(MAPPINGS), "Rate exceeded"));
     }
 
@@ -142,6 +145,7 @@ class LargeReadIT {
             ok(mnsJson("/queues/small" + BATCH_PEEK));
             ok(mns("/topics/large/subscriptions"));
             ok(request(OCI + "/queues?limit=1"));
+            ok(request("/_polyqueue/topics?search=large"));
         }
     }
 

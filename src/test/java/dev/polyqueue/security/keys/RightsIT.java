@@ -493,7 +493,7 @@ class RightsIT {
                     .build());
         }
 
-        assertThat(server.bean(QueueService.class).all())
+        assertThat(server.bean(QueueService.class).outlines(null))
                 .filteredOn(
                         queue -> server.bean(ApiRegistry.class).queueName(queue).equals(name))
                 .map(queue -> queue.key().provider().queueApi() + " " + queue.account())

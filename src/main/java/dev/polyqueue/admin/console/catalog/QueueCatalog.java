@@ -36,6 +36,7 @@ public final class QueueCatalog {
     /**
      * A queue in the list.
      *
+     * @param queue in {@link QueueCatalog#all}, it lacks its tags and long attributes
      * @param name the name that its owner chose. In OCI Queue, this is the display name
      * @param sources the names of the queues that use it as their dead-letter queue
      */
@@ -79,7 +80,7 @@ public final class QueueCatalog {
     }
 
     private List<Entry> read() {
-        List<Queue> all = queues.all();
+        List<Queue> all = queues.outlines(null);
         Map<QueueKey, List<String>> users = new HashMap<>();
         for (Queue queue : all) {
             Redrive redrive = queue.settings().redrive();

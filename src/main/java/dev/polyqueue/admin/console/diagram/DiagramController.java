@@ -1,7 +1,9 @@
 package dev.polyqueue.admin.console.diagram;
 
+import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -29,8 +31,9 @@ class DiagramController {
      * @param account an account, or {@code default} for the default accounts. Default: all accounts
      */
     @GetMapping("/_polyqueue/diagram")
-    Diagram showDiagram(
+    @ReadsManyResources
+    Callable<Diagram> showDiagram(
             @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
-        return diagrams.diagram(search, account);
+        return () -> diagrams.diagram(search, account);
     }
 }

@@ -4,6 +4,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,14 +42,14 @@ class TailController {
      * @param limit the maximum number of entries in the response
      */
     @GetMapping
-    TailPage listTail(
+    Callable<TailPage> listTail(
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(required = false) @Nullable Long before,
             @RequestParam(defaultValue = "newest") TailOrder order,
             @RequestParam(defaultValue = "200") @Range(min = 1, max = 500) int limit) {
-        return tail.list(parameters, account, after, before, order, limit);
+        return () -> tail.list(parameters, account, after, before, order, limit);
     }
 
     /**
@@ -59,7 +60,7 @@ class TailController {
      * @param account the account that owns the message's queue or topic, or {@code default}
      */
     @GetMapping("/message")
-    PastMessage showPastMessage(@RequestParam String id, @RequestParam String account) {
-        return tail.pastMessage(id, account);
+    Callable<PastMessage> showPastMessage(@RequestParam String id, @RequestParam String account) {
+        return () -> tail.pastMessage(id, account);
     }
 }

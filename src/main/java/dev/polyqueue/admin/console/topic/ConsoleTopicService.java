@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -67,9 +68,9 @@ class ConsoleTopicService {
     }
 
     TopicList list(String search, @Nullable String account) {
-        List<Topic> found = topics.search(AccountFilter.of(account, apis).names(), search, MAX_LISTED);
-        Map<Long, Long> waiting = topics.messageCounts(found);
-        return new TopicList(found.stream()
+        Set<String> accounts = AccountFilter.of(account, apis).names();
+        Map<Long, Long> waiting = topics.messageCounts(accounts, search, MAX_LISTED);
+        return new TopicList(topics.stream(accounts, search, MAX_LISTED)
                 .map(topic -> view(topic, waiting.getOrDefault(topic.id(), 0L)))
                 .toList());
     }

@@ -126,8 +126,8 @@ class TopicsController {
      * messages that this server has handled.
      */
     @GetMapping("/{topic}/subscriptions/{subscription}/events")
-    SubscriptionEvents listSubscriptionEvents(TopicReference reference, @PathVariable String subscription) {
-        return topics.subscriptionEvents(reference, subscription);
+    Callable<SubscriptionEvents> listSubscriptionEvents(TopicReference reference, @PathVariable String subscription) {
+        return () -> topics.subscriptionEvents(reference, subscription);
     }
 
     /** Deletes a subscription and its undelivered messages. */

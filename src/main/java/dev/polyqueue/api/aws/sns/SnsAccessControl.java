@@ -5,8 +5,8 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.policy.Decision;
 import dev.polyqueue.api.aws.policy.Requester;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -83,12 +83,12 @@ public class SnsAccessControl {
     }
 
     /** Checks that the caller may use its action with a topic. */
-    public void check(AwsCaller caller, Topic topic) {
+    public void check(AwsCaller caller, TopicHeader topic) {
         check(caller, topic, Map.of());
     }
 
     /** @param conditionKeys additional condition keys of the action, with names in lower case */
-    public void check(AwsCaller caller, Topic topic, Map<String, String> conditionKeys) {
+    public void check(AwsCaller caller, TopicHeader topic, Map<String, String> conditionKeys) {
         if (caller.signer() == null) {
             return;
         }

@@ -15,6 +15,8 @@ public enum SnsErrorShape implements ErrorShape {
     BATCH_ENTRY_IDS_NOT_DISTINCT("BatchEntryIdsNotDistinct", 400),
     BATCH_REQUEST_TOO_LONG("BatchRequestTooLong", 400),
     AUTHORIZATION_ERROR("AuthorizationError", 403),
+    TOPIC_LIMIT_EXCEEDED("TopicLimitExceeded", 403),
+    SUBSCRIPTION_LIMIT_EXCEEDED("SubscriptionLimitExceeded", 403),
     NOT_FOUND("NotFound", 404),
     RESOURCE_NOT_FOUND("ResourceNotFound", 404),
     /** What SNS sends when it throttles. It is not in the model, but all SDKs retry it. */

@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +49,15 @@ public class SnsTopicFinder {
     }
 
     /** Like {@link #find}, but reads the database, so that it sees at once what another server has changed. */
-    public Topic findCurrent(@Nullable String arn, String parameter, AwsCaller caller) {
-        Topic topic = current(keyOf(arn, parameter, caller)).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
+    public TopicHeader findCurrent(@Nullable String arn, String parameter, AwsCaller caller) {
+        TopicHeader topic = current(keyOf(arn, parameter, caller)).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
+        access.check(caller, topic);
+        return topic;
+    }
+
+    /** Like {@link #findCurrent}, with all subscriptions. */
+    public Topic findWhole(@Nullable String arn, String parameter, AwsCaller caller) {
+        Topic topic = whole(keyOf(arn, parameter, caller)).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
         access.check(caller, topic);
         return topic;
     }
@@ -91,7 +99,12 @@ public class SnsTopicFinder {
     }
 
     /** Like {@link #known}, but reads the database. */
-    public Optional<Topic> current(TopicKey key) {
+    public Optional<TopicHeader> current(TopicKey key) {
+        return canExist(key) ? topics.findHeader(key) : Optional.empty();
+    }
+
+    /** Like {@link #current}, with all subscriptions. */
+    public Optional<Topic> whole(TopicKey key) {
         return canExist(key) ? topics.find(key) : Optional.empty();
     }
 

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.sns;
 
 import dev.polyqueue.api.aws.protocol.Json;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the stored attributes of a topic, with their defaults (contract section 2.2). Nothing here parses JSON. */
@@ -27,7 +27,7 @@ public record TopicAttributes(TopicKey key, TopicDefinition definition) {
             "SNS:ListSubscriptionsByTopic","SNS:Publish"],"Resource":%s,\
             "Condition":{"StringEquals":{"AWS:SourceOwner":%s}}}]}""";
 
-    public static TopicAttributes of(Topic topic) {
+    public static TopicAttributes of(TopicHeader topic) {
         return new TopicAttributes(topic.key(), topic.definition());
     }
 

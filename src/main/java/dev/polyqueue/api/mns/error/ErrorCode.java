@@ -19,6 +19,7 @@ public enum ErrorCode {
     MISSING_VISIBILITY_TIMEOUT("MissingVisibilityTimeout", 400),
     QPS_LIMIT_EXCEEDED("QpsLimitExceeded", 400),
     QUEUE_NAME_LENGTH_ERROR("QueueNameLengthError", 400),
+    QUEUE_NUM_EXCEEDED_LIMIT("QueueNumExceededLimit", 400),
     RECEIPT_HANDLE_ERROR("ReceiptHandleError", 400),
     SUBSCRIPTION_NAME_INVALID("SubscriptionNameInvalid", 400),
     SUBSCRIPTION_NAME_LENGTH_ERROR("SubscriptionNameLengthError", 400),

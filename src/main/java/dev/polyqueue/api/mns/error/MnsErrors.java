@@ -198,6 +198,11 @@ public final class MnsErrors {
         return new MnsException(ErrorCode.ACCESS_DENIED, explanation);
     }
 
+    /** The only quota error that MNS is known to have, so it also stands for topics and subscriptions. */
+    public static MnsException limitExceeded(String message) {
+        return new MnsException(ErrorCode.QUEUE_NUM_EXCEEDED_LIMIT, message);
+    }
+
     // Server errors
 
     /** The server is overloaded; a retry may succeed. */

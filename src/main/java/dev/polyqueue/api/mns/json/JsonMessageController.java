@@ -11,7 +11,6 @@ import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;
@@ -114,7 +113,6 @@ class JsonMessageController {
      * message, the response is 404.
      */
     @GetMapping(params = "peekonly=true")
-    @LargeRead
     Callable<JsonPeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
         return () -> JsonPeekedMessage.of(messages.peek(queue, 1).get(0));
     }
@@ -125,7 +123,6 @@ class JsonMessageController {
      * @param numOfMessages the maximum number of messages
      */
     @GetMapping(params = {"peekonly=true", "numOfMessages"})
-    @LargeRead
     Callable<JsonBatchPeekResponse> batchPeekMessage(
             @PathVariable("queueName") Queue queue,
             @RequestParam @Range(min = 1, max = Limits.MAX_BATCH_ENTRIES) Integer numOfMessages) {

@@ -5,7 +5,7 @@ import dev.polyqueue.api.mns.push.NotifyContentFormat;
 import dev.polyqueue.api.mns.subscription.NotifyStrategy;
 import dev.polyqueue.api.mns.subscription.SubscriptionMeta;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ record SubscriptionData(
         long lastModifyTime,
         DlqPolicyData dlqPolicy) {
 
-    static SubscriptionData of(MnsCaller caller, Topic topic, Subscription subscription) {
+    static SubscriptionData of(MnsCaller caller, TopicHeader topic, Subscription subscription) {
         SubscriptionMeta meta = SubscriptionMeta.of(null, topic.key(), subscription);
         return new SubscriptionData(
                 meta.subscriptionName(),

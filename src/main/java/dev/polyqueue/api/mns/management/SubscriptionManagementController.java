@@ -5,7 +5,6 @@ import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -71,7 +70,6 @@ class SubscriptionManagementController {
 
     /** List subscriptions. Sorted by topic, and then by name. */
     @RequestMapping("/ListSubscriptionByTopic")
-    @LargeRead
     @ReadsManyResources
     Callable<Page<SubscriptionData>> listSubscriptionByTopic(
             MnsCaller caller, @Valid ListSubscriptionRequest request, @Valid PageRequest page) {

@@ -8,6 +8,8 @@ import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
+import dev.polyqueue.engine.topic.TopicService;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -18,10 +20,12 @@ class SubscriptionManagementService {
 
     private final MnsSubscriptionService rules;
     private final TopicManagementService topics;
+    private final TopicService store;
 
-    SubscriptionManagementService(MnsSubscriptionService rules, TopicManagementService topics) {
+    SubscriptionManagementService(MnsSubscriptionService rules, TopicManagementService topics, TopicService store) {
         this.rules = rules;
         this.topics = topics;
+        this.store = store;
     }
 
     void subscribe(
@@ -47,9 +51,11 @@ class SubscriptionManagementService {
     }
 
     SubscriptionData get(MnsCaller caller, SubscriptionRequest request) {
-        Topic topic = topics.find(caller, request.topic(caller).name());
+        TopicHeader topic = topics.find(caller, request.topic(caller).name());
         return SubscriptionData.of(
-                caller, topic, topic.subscription(request.subscriptionName()).orElseThrow(MnsErrors::noSubscription));
+                caller,
+                topic,
+                store.findSubscription(topic, request.subscriptionName()).orElseThrow(MnsErrors::noSubscription));
     }
 
     void unsubscribe(MnsCaller caller, SubscriptionRequest request) {
@@ -58,7 +64,8 @@ class SubscriptionManagementService {
 
     Page<SubscriptionData> list(MnsCaller caller, ListSubscriptionRequest request, PageRequest wanted) {
         String name = request.topicName();
-        Stream<Topic> all = name == null ? topics.all(caller, "") : Stream.of(topics.find(caller, name));
+        Stream<TopicHeader> headers = name == null ? topics.all(caller, "") : Stream.of(topics.find(caller, name));
+        Stream<Topic> all = headers.flatMap(header -> store.find(header.key()).stream());
         return wanted.select(all.flatMap(topic -> topic.subscriptions().stream()
                 .filter(request::matches)
                 .map(subscription -> SubscriptionData.of(caller, topic, subscription))));

@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.management;
 
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.topic.TopicMeta;
-import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicHeader;
 import java.util.List;
 
 /**
@@ -30,7 +30,7 @@ record TopicData(
         boolean loggingEnabled,
         List<TagData> tags) {
 
-    static TopicData of(MnsCaller caller, Topic topic, long messageCount) {
+    static TopicData of(MnsCaller caller, TopicHeader topic, long messageCount) {
         TopicMeta meta = TopicMeta.of(null, topic, messageCount);
         String url = caller.topicUrl(meta.topicName());
         return new TopicData(

@@ -7,8 +7,8 @@ import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.topic.MnsTopicService;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.List;
@@ -42,8 +42,8 @@ class TopicManagementService {
     }
 
     /** @throws MnsException if the caller may not use the topic, or it does not exist */
-    Topic find(MnsCaller caller, String name) {
-        return topics.find(caller.topicKey(name)).orElseThrow(MnsErrors::noTopic);
+    TopicHeader find(MnsCaller caller, String name) {
+        return topics.findHeader(caller.topicKey(name)).orElseThrow(MnsErrors::noTopic);
     }
 
     TopicData get(MnsCaller caller, String name) {
@@ -55,16 +55,16 @@ class TopicManagementService {
     }
 
     Page<TopicData> list(MnsCaller caller, ListTopicRequest request, PageRequest wanted) {
-        Stream<Topic> all = request.topicType() == TopicType.FIFO
+        Stream<TopicHeader> all = request.topicType() == TopicType.FIFO
                 ? Stream.empty()
                 : all(caller, Objects.requireNonNullElse(request.topicName(), ""));
-        Page<Topic> page = wanted.select(all.filter(
+        Page<TopicHeader> page = wanted.select(all.filter(
                 topic -> TagParameter.matchAll(request.tag(), topic.definition().tags())));
         return page.withData(data(caller, page.pageData()));
     }
 
     /** The topics that the caller may use, sorted by name. */
-    Stream<Topic> all(MnsCaller caller, String prefix) {
+    Stream<TopicHeader> all(MnsCaller caller, String prefix) {
         Account account = caller.account();
         return PageRequest.all(
                 caller,
@@ -73,7 +73,7 @@ class TopicManagementService {
                 topic -> topic.key().name());
     }
 
-    private List<TopicData> data(MnsCaller caller, List<Topic> found) {
+    private List<TopicData> data(MnsCaller caller, List<TopicHeader> found) {
         Map<Long, Long> counts = topics.messageCounts(found);
         return found.stream()
                 .map(topic -> TopicData.of(caller, topic, counts.getOrDefault(topic.id(), 0L)))

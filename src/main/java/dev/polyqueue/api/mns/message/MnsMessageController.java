@@ -7,7 +7,6 @@ import dev.polyqueue.api.mns.xml.RootElement;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;
@@ -108,7 +107,6 @@ class MnsMessageController {
      * message, the response is 404.
      */
     @GetMapping(params = "peekonly=true")
-    @LargeRead
     Callable<PeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
         return () -> messages.peek(queue, 1).get(0);
     }
@@ -119,7 +117,6 @@ class MnsMessageController {
      * @param numOfMessages the maximum number of messages
      */
     @GetMapping(params = {"peekonly=true", "numOfMessages"})
-    @LargeRead
     Callable<BatchPeekMessageResponse> batchPeekMessage(
             @PathVariable("queueName") Queue queue,
             @RequestParam @Range(min = 1, max = Limits.MAX_BATCH_ENTRIES) Integer numOfMessages) {

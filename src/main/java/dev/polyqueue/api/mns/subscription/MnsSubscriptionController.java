@@ -5,10 +5,9 @@ import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.Range;
@@ -50,7 +49,7 @@ class MnsSubscriptionController {
     @PutMapping("/{subscriptionName}")
     ResponseEntity<Void> subscribe(
             MnsCaller caller,
-            @PathVariable("topicName") Topic topic,
+            @PathVariable("topicName") TopicHeader topic,
             @PathVariable String subscriptionName,
             @Valid @RequestBody SubscribeRequest request) {
         String url = caller.subscriptionUrl(topic.key().name(), subscriptionName);
@@ -98,10 +97,9 @@ class MnsSubscriptionController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
-    @LargeRead
     ListSubscriptionResponse listSubscriptionByTopic(
             MnsCaller caller,
-            @PathVariable("topicName") Topic topic,
+            @PathVariable("topicName") TopicHeader topic,
             @RequestHeader(name = "x-mns-prefix", defaultValue = "") String prefix,
             @RequestHeader(name = "x-mns-marker", defaultValue = "") String marker,
             @RequestHeader(name = "x-mns-ret-number", defaultValue = "1000") @Range(min = 1, max = Limits.MAX_PAGE_SIZE)

@@ -10,9 +10,9 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.PushPolicy;
 import java.util.ArrayList;
@@ -61,8 +61,8 @@ public class MnsSubscriptionService {
     public Creation subscribe(TopicKey key, Subscription.Draft wanted) {
         pushPolicy.checkEndpoint(wanted.endpoint(), MnsErrors::hostNotAllowed);
         return Creation.of(() -> {
-            Topic topic = get(key);
-            Optional<Subscription> existing = topic.subscription(wanted.name());
+            TopicHeader topic = get(key);
+            Optional<Subscription> existing = topics.findSubscription(topic, wanted.name());
             String target = wanted.definition().deadLetterQueue();
             if (existing.isPresent()) {
                 Subscription.Draft present = draftOf(existing.get());
@@ -145,7 +145,8 @@ public class MnsSubscriptionService {
     public void setAttributes(
             TopicKey topic, String name, SubscriptionAttributes attributes, @Nullable String deadLetterQueue) {
         if (deadLetterQueue != null) {
-            Subscription subscription = get(topic).subscription(name).orElseThrow(MnsErrors::noSubscription);
+            Subscription subscription =
+                    topics.findSubscription(get(topic), name).orElseThrow(MnsErrors::noSubscription);
             checkDeadLetterQueue(subscription.endpoint(), deadLetterQueue, exists(topic, deadLetterQueue));
         }
         change(topic, name, before -> attributes.applyTo(before).withDeadLetterQueue(deadLetterQueue));
@@ -168,7 +169,7 @@ public class MnsSubscriptionService {
 
     ListSubscriptionResponse list(MnsCaller caller, TopicKey topic, Listing listing) {
         String after = Objects.requireNonNullElse(listing.after(), "");
-        List<Subscription> found = get(topic).subscriptions().stream()
+        List<Subscription> found = topics.find(topic).orElseThrow(MnsErrors::noTopic).subscriptions().stream()
                 .filter(subscription -> subscription.name().startsWith(listing.prefix()))
                 .filter(subscription -> subscription.name().compareTo(after) > 0)
                 .limit(listing.lookupLimit())
@@ -184,7 +185,7 @@ public class MnsSubscriptionService {
         return new ListSubscriptionResponse(entries, listing.nextMarker(found, Subscription::name));
     }
 
-    private Topic get(TopicKey key) {
-        return topics.find(key).orElseThrow(MnsErrors::noTopic);
+    private TopicHeader get(TopicKey key) {
+        return topics.findHeader(key).orElseThrow(MnsErrors::noTopic);
     }
 }

@@ -15,6 +15,7 @@ import dev.polyqueue.engine.topic.Publisher;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.List;
@@ -56,7 +57,7 @@ public class MnsTopicService {
             if (topics.create(key, wanted).isPresent()) {
                 return Optional.of(Creation.CREATED);
             }
-            return topics.find(key).map(existing -> {
+            return topics.findHeader(key).map(existing -> {
                 if (!existing.definition().withTags(tags).equals(wanted)) {
                     throw MnsErrors.topicExists();
                 }
@@ -72,7 +73,7 @@ public class MnsTopicService {
     }
 
     TopicMeta getAttributes(TopicKey key) {
-        Topic topic = topics.find(key).orElseThrow(MnsErrors::noTopic);
+        TopicHeader topic = topics.findHeader(key).orElseThrow(MnsErrors::noTopic);
         return TopicMeta.of(null, topic, topics.messageCounts(List.of(topic)).getOrDefault(topic.id(), 0L));
     }
 
@@ -83,8 +84,8 @@ public class MnsTopicService {
     /** Lists the topics that the caller may use. */
     ListTopicResponse list(MnsCaller caller, Listing listing) {
         if (listing.withMeta()) {
-            List<Topic> found = find(caller, listing, topics::list, MnsTopicService::name);
-            List<Topic> page = listing.page(found);
+            List<TopicHeader> found = find(caller, listing, topics::list, MnsTopicService::name);
+            List<TopicHeader> page = listing.page(found);
             Map<Long, Long> counts = topics.messageCounts(page);
             return new ListTopicResponse(
                     page.stream()
@@ -126,7 +127,7 @@ public class MnsTopicService {
                         MessageContent.messageGroupId(content.attributes())));
     }
 
-    private static String name(Topic topic) {
+    private static String name(TopicHeader topic) {
         return topic.key().name();
     }
 }

@@ -5,6 +5,7 @@ import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
+import dev.polyqueue.engine.topic.TopicHeader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record TopicAttributes(
     private static final TopicDefinition DEFAULTS =
             new TopicDefinition(Limits.MAX_MESSAGE_BYTES, Duration.ofDays(1), Map.of(LOGGING, XmlBinder.text(false)));
 
-    static boolean loggingOf(Topic topic) {
+    static boolean loggingOf(TopicHeader topic) {
         return Boolean.parseBoolean(topic.definition().attributes().get(LOGGING));
     }
 

@@ -2,6 +2,7 @@ package dev.polyqueue.api.mns.topic;
 
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicHeader;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public record TopicMeta(
         boolean loggingEnabled)
         implements ListedTopic {
 
-    public static TopicMeta of(@Nullable String url, Topic topic, long messageCount) {
+    public static TopicMeta of(@Nullable String url, TopicHeader topic, long messageCount) {
         return new TopicMeta(
                 url,
                 topic.key().name(),

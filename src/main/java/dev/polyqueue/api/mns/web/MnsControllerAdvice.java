@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.Numbers;
 import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -88,6 +89,11 @@ class MnsControllerAdvice {
     @ExceptionHandler
     ResponseEntity<ErrorResponse> queueMissing(QueueNotFoundException missing, AlibabaCall call) {
         return refused(MnsErrors.noQueue(), call);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> overLimit(DefinitionLimitException full, AlibabaCall call) {
+        return refused(MnsErrors.limitExceeded(String.valueOf(full.getMessage())), call);
     }
 
     @ExceptionHandler

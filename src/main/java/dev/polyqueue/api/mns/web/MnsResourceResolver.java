@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,7 @@ class MnsResourceResolver extends MnsArgumentResolver {
             QueueKey.class, MnsResourceResolver::queueKey,
             Queue.class, this::queue,
             TopicKey.class, MnsResourceResolver::topicKey,
+            TopicHeader.class, this::header,
             Topic.class, this::topic,
             Subscription.class, this::subscription);
 
@@ -72,10 +74,12 @@ class MnsResourceResolver extends MnsArgumentResolver {
         return topics.findCached(topicKey(call)).orElseThrow(MnsErrors::noTopic);
     }
 
+    private TopicHeader header(MnsCall call) {
+        return topics.findHeader(topicKey(call)).orElseThrow(MnsErrors::noTopic);
+    }
+
     private Subscription subscription(MnsCall call) {
-        return topics.find(topicKey(call))
-                .orElseThrow(MnsErrors::noTopic)
-                .subscription(variable(call, "subscriptionName"))
+        return topics.findSubscription(header(call), variable(call, "subscriptionName"))
                 .orElseThrow(MnsErrors::noSubscription);
     }
 

@@ -17,7 +17,6 @@ import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -69,7 +68,6 @@ class ConsumerGroupController {
 
     /** Lists consumer groups. Includes the primary consumer group, which has the same OCID as the queue. */
     @GetMapping // contract section 2.8
-    @LargeRead
     @ReadsManyResources
     Callable<ResponseEntity<ConsumerGroupCollection>> listConsumerGroups(
             @RequestParam(required = false) @Identifier @Nullable String queueId,
@@ -84,7 +82,7 @@ class ConsumerGroupController {
         ResourceFilter filter = new ResourceFilter(id, displayName, lifecycleState);
         Listing listing = Listing.of(sortBy, sortOrder, limit, page);
         return DirectCall.unless(
-                queueId == null && id == null,
+                id == null,
                 () -> consumerGroups.list(queueId, filter, listing, caller).toResponse(ConsumerGroupCollection::new));
     }
 

@@ -24,10 +24,8 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -135,23 +133,9 @@ public class ConsumerGroupService {
     Page<ConsumerGroupSummary> list(
             @Nullable String queueId, ResourceFilter filter, Listing listing, OciCaller caller) {
         long now = clocks.now(caller.account());
-        List<OciConsumerGroup> found = candidates(caller.account(), queueId, filter.id())
-                .filter(candidate -> filter.matches(candidate, now))
-                .filter(candidate ->
-                        caller.rights().allowsQueue(candidate.queue().displayName()))
-                .toList();
-        return listing.page(found).map(consumerGroup -> ConsumerGroupSummary.of(consumerGroup, now));
-    }
-
-    private Stream<OciConsumerGroup> candidates(String account, @Nullable String queueId, @Nullable String id) {
-        if (queueId != null) {
-            return directory
-                    .consumerGroupsAndDeleted(account, queueId)
-                    .orElseThrow(() -> OciErrors.notFound("queue " + queueId));
-        }
-        return id != null
-                ? directory.findConsumerGroupOrDeleted(account, id).stream()
-                : directory.consumerGroupsAndDeleted(account);
+        return directory
+                .listConsumerGroups(queueId, filter, listing, caller)
+                .map(consumerGroup -> ConsumerGroupSummary.of(consumerGroup, now));
     }
 
     WithEtag<ConsumerGroup> get(String id, OciCaller caller) {

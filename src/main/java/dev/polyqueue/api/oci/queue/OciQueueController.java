@@ -17,7 +17,6 @@ import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -68,7 +67,6 @@ class OciQueueController {
 
     /** Lists queues. Without parameters, returns all queues, newest first, including recently deleted ones. */
     @GetMapping // contract section 2.8
-    @LargeRead
     @ReadsManyResources
     Callable<ResponseEntity<QueueCollection>> listQueues(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,

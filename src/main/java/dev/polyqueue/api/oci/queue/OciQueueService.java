@@ -25,10 +25,8 @@ import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -97,16 +95,10 @@ public class OciQueueService {
     /** Lists the queues that the caller may use. */
     Page<QueueSummary> list(@Nullable String compartmentId, ResourceFilter filter, Listing listing, OciCaller caller) {
         long now = clocks.now(caller.account());
-        Stream<OciQueue> candidates = filter.id() == null
-                ? directory.queuesAndDeleted(caller.account())
-                : directory.findQueueOrDeleted(caller.account(), filter.id()).stream();
-        List<OciQueue> found = candidates
-                .filter(queue -> compartmentId == null || compartmentId.equals(queue.compartment()))
-                .filter(queue -> filter.matches(queue, now))
-                .filter(queue -> caller.rights().allowsQueue(queue.displayName()))
-                .toList();
         String endpoint = caller.messagesEndpoint();
-        return listing.page(found).map(queue -> QueueSummary.of(queue, endpoint, now));
+        return directory
+                .listQueues(compartmentId, filter, listing, caller)
+                .map(queue -> QueueSummary.of(queue, endpoint, now));
     }
 
     WithEtag<Queue> get(String queueId, OciCaller caller) {

@@ -1,33 +1,42 @@
 package dev.polyqueue.api.oci.resource;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
-import dev.polyqueue.api.oci.workrequest.Deletion;
+import dev.polyqueue.api.oci.paging.PageToken;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.DeletionRecords;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.workrequest.DeletedResource;
+import dev.polyqueue.engine.workrequest.DeletedResource.Kind;
+import dev.polyqueue.engine.workrequest.DeletedResourceListing;
+import dev.polyqueue.engine.workrequest.DeletedResourceListing.Position;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The queues and consumer groups that Get and List still show as {@code DELETED} (contract section 2.5). Their
- * last state is kept in the work request of the deletion. The engine no longer has them, so nothing else sees them.
+ * The queues and consumer groups that Get and List still show as {@code DELETED} (contract section 2.5). Each has its
+ * own record of its last state. The engine no longer has them as queues, so nothing else sees them.
  */
 @Component
 class DeletedResourceFinder implements DeletionRecords {
 
     private static final Duration SHOWN_FOR = Duration.ofHours(24);
-    private static final int MAX_DELETIONS = 1000;
+
+    /** The fewest records to read at a time, once some have turned out to be unwanted. */
+    private static final int MIN_BATCH = 100;
 
     /** Its JSON is stored, so a change to the records in {@link Queue} needs a migration. */
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -35,19 +44,42 @@ class DeletedResourceFinder implements DeletionRecords {
             .build();
 
     private final OciWorkRequestService workRequests;
+    private final WorkRequestService store;
+    private final ClockRegistry clocks;
+    private final String region;
 
-    DeletedResourceFinder(OciWorkRequestService workRequests) {
+    DeletedResourceFinder(
+            OciWorkRequestService workRequests, WorkRequestService store, ClockRegistry clocks, OciSettings settings) {
         this.workRequests = workRequests;
+        this.store = store;
+        this.clocks = clocks;
+        this.region = settings.region();
     }
 
     /** Records the deletion of a queue or one of its consumer groups, which is already marked as deleting. */
     void record(Work work, OciQueue queue, String resourceId) {
-        workRequests.recordDeletion(
-                work,
+        boolean wholeQueue = queue.id().equals(resourceId);
+        List<DeletedResource> deleted = new ArrayList<>();
+        if (wholeQueue) {
+            deleted.add(recordOf(Kind.QUEUE, queue, queue, queue.engineQueue().primary()));
+        }
+        queue.allConsumerGroups().stream()
+                .filter(group -> wholeQueue || group.id().equals(resourceId))
+                .map(group -> recordOf(Kind.CONSUMER_GROUP, group, queue, group.engineConsumerGroup()))
+                .forEach(deleted::add);
+        workRequests.recordDeletion(work, queue.compartment(), queue.displayName(), resourceId, deleted);
+    }
+
+    private static DeletedResource recordOf(Kind kind, OciResource resource, OciQueue queue, ConsumerGroup group) {
+        return new DeletedResource(
+                kind,
+                resource.id(),
+                queue.id(),
+                queue.key().region(),
                 queue.compartment(),
-                queue.displayName(),
-                resourceId,
-                MAPPER.writeValueAsString(finished(queue.engineQueue())));
+                resource.displayName(),
+                resource.timeCreated(),
+                MAPPER.writeValueAsString(finished(queue.engineQueue(), group)));
     }
 
     @Override
@@ -56,11 +88,12 @@ class DeletedResourceFinder implements DeletionRecords {
     }
 
     /**
-     * The queue with all its operations marked as finished, so that it stays deleted even if a test sets the clock
-     * back.
+     * The queue with only its primary consumer group and the given one. All operations are marked as finished, so that
+     * the resource stays deleted even if a test sets the clock back.
      */
-    private static Queue finished(Queue queue) {
-        List<ConsumerGroup> consumerGroups = queue.consumerGroups().stream()
+    private static Queue finished(Queue queue, ConsumerGroup group) {
+        List<ConsumerGroup> consumerGroups = Stream.of(queue.primary(), group)
+                .distinct()
                 .map(each -> new ConsumerGroup(
                         each.id(),
                         each.name(),
@@ -85,55 +118,101 @@ class DeletedResourceFinder implements DeletionRecords {
                 queue.version());
     }
 
-    /**
-     * The given queues, followed by the account's deleted queues that are not among them.
-     *
-     * @param relatedId the OCID of a queue or one of its consumer groups, to read only that queue's deletions; null to
-     *     read those of all queues
-     */
-    Stream<OciQueue> addToQueues(String account, @Nullable String relatedId, List<OciQueue> existing) {
-        return distinct(existing, deletions(account, relatedId).flatMap(deletion -> {
-            OciQueue queue = lastState(deletion);
-            return queue.id().equals(deletion.resourceId()) ? Stream.of(queue) : Stream.empty();
-        }));
+    Optional<OciQueue> findQueue(String account, String id) {
+        return find(account, Kind.QUEUE, id).map(DeletedResourceFinder::queue);
     }
 
-    /** Like {@link #addToQueues}, for consumer groups. Includes those that were deleted with their queue. */
-    Stream<OciConsumerGroup> addToConsumerGroups(
-            String account, @Nullable String relatedId, List<OciConsumerGroup> existing) {
-        return distinct(existing, deletions(account, relatedId).flatMap(deletion -> {
-            OciQueue queue = lastState(deletion);
-            return queue.allConsumerGroups().stream()
-                    .filter(consumerGroup -> queue.id().equals(deletion.resourceId())
-                            || consumerGroup.id().equals(deletion.resourceId()));
-        }));
+    /** Includes the consumer groups that were deleted with their queue. */
+    Optional<OciConsumerGroup> findConsumerGroup(String account, String id) {
+        return find(account, Kind.CONSUMER_GROUP, id).map(DeletedResourceFinder::consumerGroup);
     }
 
-    private Stream<Deletion> deletions(String account, @Nullable String relatedId) {
-        Optional<String> prefix = relatedId == null ? Optional.of("") : queuePrefix(relatedId);
-        return prefix
-                .map(found -> workRequests.deletions(account, found, SHOWN_FOR, MAX_DELETIONS))
-                .orElse(List.of())
-                .stream();
+    private Optional<String> find(String account, Kind kind, String id) {
+        return Ocid.parse(Ocid.QUEUE, id) == null && Ocid.parse(Ocid.CONSUMER_GROUP, id) == null
+                ? Optional.empty()
+                : store.lastState(account, kind, id, shownSince(account));
     }
 
-    /** Empty if the ID is malformed. */
-    private static Optional<String> queuePrefix(String id) {
-        return Optional.ofNullable(Ocid.parse(Ocid.QUEUE, id))
-                .or(() -> Optional.ofNullable(Ocid.parse(Ocid.CONSUMER_GROUP, id)))
-                .map(Ocid::queuePrefix);
+    /** The deleted queues in the server's region that may be on a page. */
+    List<OciQueue> queues(
+            String account,
+            @Nullable String compartment,
+            ResourceFilter filter,
+            Listing listing,
+            Predicate<OciQueue> wanted) {
+        Scope scope = new Scope(account, Kind.QUEUE, region, null, compartment);
+        return list(scope, filter, listing, DeletedResourceFinder::queue, wanted);
     }
 
-    private static OciQueue lastState(Deletion deletion) {
-        return new OciQueue(MAPPER.readValue(deletion.lastState(), Queue.class));
+    /** @param queueId null for the consumer groups of all queues in the server's region */
+    List<OciConsumerGroup> consumerGroups(
+            String account,
+            @Nullable String queueId,
+            ResourceFilter filter,
+            Listing listing,
+            Predicate<OciConsumerGroup> wanted) {
+        Scope scope = new Scope(account, Kind.CONSUMER_GROUP, queueId == null ? region : null, queueId, null);
+        return list(scope, filter, listing, DeletedResourceFinder::consumerGroup, wanted);
     }
 
-    /**
-     * Drops deleted resources that also exist: one exists while it is being deleted, and a queue file can create it
-     * again with the same OCID.
-     */
-    private static <T extends OciResource> Stream<T> distinct(List<T> existing, Stream<T> deleted) {
-        Set<String> seen = existing.stream().map(OciResource::id).collect(Collectors.toCollection(HashSet::new));
-        return Stream.concat(existing.stream(), deleted.filter(resource -> seen.add(resource.id())));
+    private record Scope(
+            String account,
+            Kind kind,
+            @Nullable String region,
+            @Nullable String queueId,
+            @Nullable String compartment) {}
+
+    /** Reads on until it has one more than a page, which tells whether there is another page. */
+    private <T extends OciResource> List<T> list(
+            Scope scope, ResourceFilter filter, Listing listing, Function<String, T> parse, Predicate<T> wanted) {
+        if (filter.state() != null && filter.state() != LifecycleState.DELETED) {
+            return List.of();
+        }
+        List<T> found = new ArrayList<>();
+        PageToken after = listing.after();
+        for (int size = listing.limit() + 1; ; size = Math.max(size, MIN_BATCH)) {
+            List<T> batch = store.lastStates(listingOf(scope, filter, listing, after, size)).stream()
+                    .map(parse)
+                    .toList();
+            batch.stream().filter(wanted).forEach(found::add);
+            if (found.size() > listing.limit() || batch.size() < size) {
+                return found;
+            }
+            after = listing.position(batch.get(size - 1));
+        }
+    }
+
+    private DeletedResourceListing listingOf(
+            Scope scope, ResourceFilter filter, Listing listing, @Nullable PageToken after, int limit) {
+        boolean byName = listing.by() == SortBy.DISPLAY_NAME;
+        if (after != null && after.id().indexOf('\0') >= 0) { // PostgreSQL accepts no text that contains it
+            throw PageToken.invalidToken();
+        }
+        return new DeletedResourceListing(
+                scope.account(),
+                scope.kind(),
+                shownSince(scope.account()),
+                scope.region(),
+                scope.queueId(),
+                scope.compartment(),
+                filter.displayName(),
+                byName,
+                listing.order() == SortOrder.ASC,
+                after == null ? null : new Position(byName ? after.key() : Long.toString(after.number()), after.id()),
+                limit);
+    }
+
+    private long shownSince(String account) {
+        return clocks.now(account) - SHOWN_FOR.toMillis();
+    }
+
+    private static OciQueue queue(String lastState) {
+        return new OciQueue(MAPPER.readValue(lastState, Queue.class));
+    }
+
+    private static OciConsumerGroup consumerGroup(String lastState) {
+        OciQueue queue = queue(lastState);
+        List<ConsumerGroup> groups = queue.engineQueue().allConsumerGroups();
+        return new OciConsumerGroup(queue, groups.get(groups.size() - 1));
     }
 }

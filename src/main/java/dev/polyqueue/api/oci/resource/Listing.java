@@ -3,6 +3,8 @@ package dev.polyqueue.api.oci.resource;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +31,9 @@ public record Listing(
 
     /** Sorts the entries and returns the requested page. */
     public <T extends OciResource> Page<T> page(List<T> all) {
-        Comparator<String> ascending = Comparator.naturalOrder();
+        // as the database sorts the deleted entries
+        Comparator<String> ascending =
+                Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
         Comparator<PageToken> byPosition = Comparator.comparing(
                         PageToken::key, order == SortOrder.ASC ? ascending : ascending.reversed())
                 .thenComparing(PageToken::id);
@@ -41,7 +45,7 @@ public record Listing(
         return Page.of(rest, limit, last -> position(last).text());
     }
 
-    private PageToken position(OciResource entry) {
+    PageToken position(OciResource entry) {
         String key = by == SortBy.DISPLAY_NAME ? entry.displayName() : String.format("%020d", entry.timeCreated());
         return new PageToken(name(by, order), entry.id(), key);
     }

@@ -5,14 +5,20 @@ import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -150,43 +156,73 @@ public class OciQueueDirectory {
     }
 
     public Optional<OciQueue> findQueueOrDeleted(String account, String queueId) {
-        return findQueue(account, queueId)
-                .or(() -> deleted.addToQueues(account, queueId, List.of())
-                        .filter(queue -> queue.id().equals(queueId))
-                        .findFirst());
+        return findQueue(account, queueId).or(() -> deleted.findQueue(account, queueId));
     }
 
     public Optional<OciConsumerGroup> findConsumerGroupOrDeleted(String account, String consumerGroupId) {
         return findConsumerGroup(account, consumerGroupId)
-                .or(() -> deleted.addToConsumerGroups(account, consumerGroupId, List.of())
-                        .filter(consumerGroup -> consumerGroup.id().equals(consumerGroupId))
-                        .findFirst());
+                .or(() -> deleted.findConsumerGroup(account, consumerGroupId));
     }
 
-    /** Like {@link #queues}, including deleted ones. */
-    public Stream<OciQueue> queuesAndDeleted(String account) {
-        return deleted.addToQueues(account, null, queues(account)).filter(this::isInRegion);
+    /** A page of the queues in the server's region that the caller may use, including deleted ones. */
+    public Page<OciQueue> listQueues(
+            @Nullable String compartment, ResourceFilter filter, Listing listing, OciCaller caller) {
+        String account = caller.account();
+        long now = clocks.now(account);
+        Predicate<OciQueue> wanted = queue -> (compartment == null || compartment.equals(queue.compartment()))
+                && filter.matches(queue, now)
+                && caller.rights().allowsQueue(queue.displayName());
+        String id = filter.id();
+        return id != null
+                ? listing.page(
+                        findQueueOrDeleted(account, id).filter(wanted).stream().toList())
+                : page(
+                        listing,
+                        queues(account),
+                        wanted,
+                        missing -> deleted.queues(account, compartment, filter, listing, missing));
     }
 
-    /** The consumer groups of all queues of an account in the server's region, including deleted ones. */
-    public Stream<OciConsumerGroup> consumerGroupsAndDeleted(String account) {
-        List<OciConsumerGroup> existing = queues(account).stream()
-                .flatMap(queue -> consumerGroups(queue).stream())
-                .toList();
-        return deleted.addToConsumerGroups(account, null, existing).filter(each -> isInRegion(each.queue()));
+    /**
+     * Like {@link #listQueues}, for their consumer groups.
+     *
+     * @param queueId null for all queues
+     * @throws OciException if that queue neither exists nor is shown as deleted
+     */
+    public Page<OciConsumerGroup> listConsumerGroups(
+            @Nullable String queueId, ResourceFilter filter, Listing listing, OciCaller caller) {
+        String account = caller.account();
+        long now = clocks.now(account);
+        Predicate<OciConsumerGroup> wanted = group -> (queueId == null
+                        || queueId.equals(group.queue().id()))
+                && filter.matches(group, now)
+                && caller.rights().allowsQueue(group.queue().displayName());
+        if (queueId != null && findQueueOrDeleted(account, queueId).isEmpty()) {
+            throw OciErrors.notFound("queue " + queueId);
+        }
+        String id = filter.id();
+        if (id != null) {
+            return listing.page(findConsumerGroupOrDeleted(account, id).filter(wanted).stream()
+                    .toList());
+        }
+        Stream<OciQueue> existing = queueId == null ? queues(account).stream() : findQueue(account, queueId).stream();
+        return page(
+                listing,
+                existing.flatMap(queue -> consumerGroups(queue).stream()).toList(),
+                wanted,
+                missing -> deleted.consumerGroups(account, queueId, filter, listing, missing));
     }
 
-    /** The consumer groups of a queue, including deleted ones; empty if {@link #findQueueOrDeleted} finds no queue. */
-    public Optional<Stream<OciConsumerGroup>> consumerGroupsAndDeleted(String account, String queueId) {
-        return findQueue(account, queueId)
-                .map(this::consumerGroups)
-                .or(() -> findQueueOrDeleted(account, queueId).map(queue -> List.of()))
-                .map(existing -> deleted.addToConsumerGroups(account, queueId, existing)
-                        .filter(each -> each.queue().id().equals(queueId)));
-    }
-
-    private boolean isInRegion(OciQueue queue) {
-        return queue.key().region().equals(region);
+    /**
+     * Leaves out deleted resources that also exist: one exists while it is being deleted, and a queue file can create
+     * it again with the same OCID.
+     */
+    private static <T extends OciResource> Page<T> page(
+            Listing listing, List<T> existing, Predicate<T> wanted, Function<Predicate<T>, List<T>> findDeleted) {
+        Set<String> ids = existing.stream().map(OciResource::id).collect(Collectors.toSet());
+        List<T> found = new ArrayList<>(findDeleted.apply(wanted.and(each -> !ids.contains(each.id()))));
+        existing.stream().filter(wanted).forEach(found::add);
+        return listing.page(found);
     }
 
     /** All queues of an account in the server's region. */
@@ -195,7 +231,7 @@ public class OciQueueDirectory {
         String after = null;
         List<Queue> page;
         do {
-            page = list(account, "", after);
+            page = queues.list(new QueueListing(Provider.OCI, account, region, "", after, PAGE_SIZE));
             page.forEach(queue -> removeIfDeleted(queue).ifPresent(found::add));
             after = page.isEmpty() ? null : page.get(page.size() - 1).key().name();
         } while (page.size() == PAGE_SIZE);
@@ -223,15 +259,14 @@ public class OciQueueDirectory {
 
     /** Finds the queue by the start of its name, which is part of the consumer group's OCID. */
     private Optional<OciQueue> queueOf(String account, Ocid consumerGroup) {
-        return list(account, consumerGroup.queuePrefix(), null).stream()
+        QueueListing listing =
+                new QueueListing(Provider.OCI, account, region, consumerGroup.queuePrefix(), null, PAGE_SIZE);
+        return queues.listNames(listing).stream()
+                .flatMap(name -> queues.findCurrent(new QueueKey(Provider.OCI, account, region, name)).stream())
                 .filter(candidate ->
                         candidate.consumerGroup(consumerGroup.unique()).isPresent())
                 .findFirst()
                 .flatMap(this::removeIfDeleted);
-    }
-
-    private List<Queue> list(String account, String prefix, @Nullable String after) {
-        return queues.list(new QueueListing(Provider.OCI, account, region, prefix, after, PAGE_SIZE));
     }
 
     private long now(OciQueue queue) {

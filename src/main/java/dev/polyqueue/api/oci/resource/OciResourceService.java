@@ -5,7 +5,9 @@ import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.ClockRegistry;
@@ -43,7 +45,8 @@ public class OciResourceService {
      * @throws OciException if the queue no longer exists or the precondition does not hold
      */
     public OciQueue change(OciQueue target, Work work, Precondition precondition, Function<OciQueue, Revision> change) {
-        OciQueue after = queues.revise(
+        OciQueue after = revise(
+                        work,
                         target.key(),
                         current -> Optional.of(new OciQueue(current))
                                 .filter(before -> !before.lifecycle().isDeleted(work.acceptedAt()))
@@ -105,7 +108,8 @@ public class OciResourceService {
             Work work,
             Precondition precondition,
             Function<OciConsumerGroup, ConsumerGroupDefinition> change) {
-        OciQueue after = queues.revise(
+        OciQueue after = revise(
+                        work,
                         target.queue().key(),
                         current -> new OciQueue(current)
                                 .consumerGroups(work.acceptedAt()).stream()
@@ -118,6 +122,14 @@ public class OciResourceService {
                 .map(OciQueue::new)
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + target.id()));
         record(work, after, target.id());
+    }
+
+    /** Deletions and purges only mark a resource, and must work when the stored definitions are at their limit. */
+    private Optional<Queue> revise(Work work, QueueKey key, Function<Queue, Optional<Revision>> revision) {
+        return switch (work.operation()) {
+            case DELETE_QUEUE, DELETE_CONSUMER_GROUP, PURGE_QUEUE -> queues.reviseState(key, revision);
+            default -> queues.revise(key, revision);
+        };
     }
 
     private void record(Work work, OciQueue after, String resourceId) {

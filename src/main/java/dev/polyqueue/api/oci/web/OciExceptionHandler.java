@@ -4,6 +4,7 @@ import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.validation.Violations;
 import dev.polyqueue.engine.ChannelBusyException;
+import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -63,6 +64,11 @@ class OciExceptionHandler {
     @ExceptionHandler(ChannelBusyException.class)
     ResponseEntity<OciError> channelBusy() {
         return refused(OciErrors.channelBusy());
+    }
+
+    @ExceptionHandler
+    ResponseEntity<OciError> overLimit(DefinitionLimitException full) {
+        return refused(OciErrors.limitExceeded(String.valueOf(full.getMessage())));
     }
 
     @ExceptionHandler(OverloadedException.class)

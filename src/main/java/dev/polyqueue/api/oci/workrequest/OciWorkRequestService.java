@@ -9,12 +9,12 @@ import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.workrequest.DeletedResource;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
@@ -36,7 +35,6 @@ public class OciWorkRequestService {
 
     private static final String RESOURCE = "resource";
     private static final String QUEUE_NAME = "queueName";
-    private static final String LAST_STATE = "lastState";
     private static final List<String> DELETIONS =
             List.of(OperationType.DELETE_QUEUE.name(), OperationType.DELETE_CONSUMER_GROUP.name());
     private static final String LIST = "work requests";
@@ -72,29 +70,18 @@ public class OciWorkRequestService {
         add(work, compartment, Map.of(RESOURCE, resourceId, QUEUE_NAME, queueName), null);
     }
 
-    /** Records the work request of a deletion, with the resource's serialized last state. */
+    /** Like {@link #record}, for a deletion and the resources that it deletes. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void recordDeletion(Work work, String compartment, String queueName, String resourceId, String lastState) {
-        add(work, compartment, Map.of(RESOURCE, resourceId, QUEUE_NAME, queueName, LAST_STATE, lastState), null);
+    public void recordDeletion(
+            Work work, String compartment, String queueName, String resourceId, List<DeletedResource> deleted) {
+        store.addDeletion(
+                request(work, compartment, Map.of(RESOURCE, resourceId, QUEUE_NAME, queueName), null), deleted);
     }
 
     /** Removes the work requests of all deletions in an account. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void forgetDeletions(String account) {
         store.remove(Provider.OCI, account, DELETIONS);
-    }
-
-    /**
-     * The deletions accepted within the given period, finished or not, newest first.
-     *
-     * @param queuePrefix an {@link Ocid#queuePrefix}, which selects one queue and its consumer groups; empty for all
-     */
-    public List<Deletion> deletions(String account, String queuePrefix, Duration within, int limit) {
-        long after = clocks.now(account) - within.toMillis();
-        return store.latest(Provider.OCI, account, DELETIONS, after, RESOURCE, queuePrefix, limit).stream()
-                .flatMap(request -> Stream.ofNullable(request.attributes().get(LAST_STATE))
-                        .map(lastState -> new Deletion(resourceId(request), lastState)))
-                .toList();
     }
 
     /**
@@ -256,7 +243,12 @@ public class OciWorkRequestService {
 
     /** Returns false if there is a work request with the same retry token. */
     private boolean add(Work work, String compartment, Map<String, String> attributes, @Nullable Retry retry) {
-        return store.add(new WorkRequest(
+        return store.add(request(work, compartment, attributes, retry));
+    }
+
+    private static WorkRequest request(
+            Work work, String compartment, Map<String, String> attributes, @Nullable Retry retry) {
+        return new WorkRequest(
                 work.id(),
                 Provider.OCI,
                 work.account(),
@@ -265,7 +257,7 @@ public class OciWorkRequestService {
                 attributes,
                 retry,
                 work.acceptedAt(),
-                work.finishedAt()));
+                work.finishedAt());
     }
 
     private static WorkRequestProgress progress(WorkRequest request, long now) {

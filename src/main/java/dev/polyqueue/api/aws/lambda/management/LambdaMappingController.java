@@ -3,7 +3,6 @@ package dev.polyqueue.api.aws.lambda.management;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,6 @@ class LambdaMappingController {
 
     /** Returns a page of the mappings that the caller may see, optionally only those of a queue or function. */
     @GetMapping
-    @LargeRead
     @ReadsManyResources
     Callable<ListEventSourceMappingsResult> listEventSourceMappings(
             @RequestParam(name = "EventSourceArn", required = false) @Nullable String eventSourceArn,

@@ -3,11 +3,14 @@ package dev.polyqueue.api.aws.lambda.web;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.LambdaError;
+import dev.polyqueue.api.aws.lambda.LambdaErrorShape;
 import dev.polyqueue.api.aws.protocol.ErrorResponse;
 import dev.polyqueue.api.aws.web.BodyTooLongException;
+import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.platform.http.ApiRequest;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,11 @@ class LambdaExceptionHandler {
     @ExceptionHandler(BodyTooLongException.class)
     ResponseEntity<ErrorResponse> tooLong() {
         return refused(LambdaError.REQUEST_TOO_LARGE.exception(ApiRequest.MAX_BODY_BYTES, ZipFilter.MAX_BYTES));
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> overLimit(DefinitionLimitException full) {
+        return refused(new AwsException(LambdaErrorShape.INVALID_PARAMETER_VALUE, Objects.toString(full.getMessage())));
     }
 
     @ExceptionHandler(OverloadedException.class)

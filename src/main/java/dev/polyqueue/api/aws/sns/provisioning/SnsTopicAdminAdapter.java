@@ -29,6 +29,7 @@ import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.push.HttpAddress;
@@ -145,8 +146,8 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
         Subscription.Draft wanted = declared.draft(topic.definition());
         pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequestException::new);
         edit(topic, locked -> {
-            Topic current = locked.topic();
-            SubscriptionRules.findByEndpoint(current, wanted).ifPresent(existing -> {
+            TopicHeader current = locked.header();
+            locked.subscriptionLike(wanted).ifPresent(existing -> {
                 if (SubscriptionAttributes.exists(existing, clocks.now(topic.account()))) {
                     throw new InvalidRequestException("The topic already has a subscription with this endpoint");
                 }
@@ -168,7 +169,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);
             return locked.change(
-                    current, rules(locked.topic()).change(current.endpoint(), current.definition(), attributes));
+                    current, rules(locked.header()).change(current.endpoint(), current.definition(), attributes));
         });
     }
 
@@ -177,7 +178,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);
             return SubscriptionAttributes.of(current).status() == SubscriptionStatus.PENDING
-                    ? locked.change(current, SubscriptionRules.confirmed(current, true, true))
+                    ? locked.changeState(current, SubscriptionRules.confirmed(current, true, true))
                     : current;
         });
     }
@@ -197,10 +198,10 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
     }
 
     private static Subscription current(LockedTopic locked, Subscription subscription) {
-        return locked.topic().subscription(subscription.id()).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
+        return locked.subscription(subscription.name()).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
     }
 
-    private SubscriptionRules rules(Topic topic) {
+    private SubscriptionRules rules(TopicHeader topic) {
         return new SubscriptionRules(TopicAttributes.of(topic), settings.oneRegion());
     }
 

@@ -5,7 +5,6 @@ import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,6 @@ class SmsOutboxController {
 
     /** Shows the text messages by phone number. Account and region default to those of the caller. */
     @GetMapping(SmsOutbox.PATH)
-    @LargeRead
     Callable<SmsMessages> peekSmsMessages(
             @RequestParam(required = false) @Nullable String accountId,
             @RequestParam(required = false) @Nullable String region,

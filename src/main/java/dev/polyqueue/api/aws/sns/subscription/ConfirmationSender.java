@@ -14,7 +14,7 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.push.SigningKeyService;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ class ConfirmationSender {
      */
     void send(LockedTopic locked, Subscription subscription, String origin) {
         String base = settings.linkBase(origin);
-        Topic topic = locked.topic();
+        TopicHeader topic = locked.header();
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         boolean pending = attributes.status() == SubscriptionStatus.PENDING;
         TopicArn topicArn = TopicArn.of(topic.key());

@@ -4,7 +4,6 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
@@ -51,7 +50,6 @@ class SnsSubscriptionController {
 
     /** Returns all attributes: contract section 3.2. */
     @AwsAction("GetSubscriptionAttributes")
-    @LargeRead
     GetSubscriptionAttributesResult getSubscriptionAttributes(
             @Valid GetSubscriptionAttributesRequest request, AwsCaller caller) {
         return queries.attributes(request, caller);
@@ -59,7 +57,6 @@ class SnsSubscriptionController {
 
     /** Lists the subscriptions that the caller's account owns in the region, oldest first: contract section 1.3. */
     @AwsAction("ListSubscriptions")
-    @LargeRead
     @ReadsManyResources
     Callable<ListSubscriptionsResult> listSubscriptions(@Valid ListSubscriptionsRequest request, AwsCaller caller) {
         return () -> queries.list(request, caller);
@@ -67,7 +64,6 @@ class SnsSubscriptionController {
 
     /** Lists the subscriptions of a topic, oldest first: contract section 1.3. */
     @AwsAction("ListSubscriptionsByTopic")
-    @LargeRead
     ListSubscriptionsResult listSubscriptionsByTopic(@Valid ListSubscriptionsByTopicRequest request, AwsCaller caller) {
         return queries.listByTopic(request, caller);
     }

@@ -7,8 +7,9 @@ import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
+import dev.polyqueue.engine.topic.TopicService;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -18,11 +19,13 @@ import org.springframework.stereotype.Component;
 class SnsSubscriptionFinder {
 
     private final SnsTopicFinder topics;
+    private final TopicService store;
     private final SnsAccessControl access;
     private final ClockRegistry clocks;
 
-    SnsSubscriptionFinder(SnsTopicFinder topics, SnsAccessControl access, ClockRegistry clocks) {
+    SnsSubscriptionFinder(SnsTopicFinder topics, TopicService store, SnsAccessControl access, ClockRegistry clocks) {
         this.topics = topics;
+        this.store = store;
         this.access = access;
         this.clocks = clocks;
     }
@@ -39,13 +42,13 @@ class SnsSubscriptionFinder {
      *
      * @throws dev.polyqueue.api.aws.error.AwsException if it is in another region than the request
      */
-    Optional<Topic> topicOf(SubscriptionArn arn, AwsCaller caller) {
+    Optional<TopicHeader> topicOf(SubscriptionArn arn, AwsCaller caller) {
         return topics.current(topics.keyOf(arn.topic().toString(), "SubscriptionArn", caller));
     }
 
-    /** Finds a subscription in a topic; empty if there is none, or if it has expired or was unsubscribed. */
-    Optional<Subscription> in(Topic topic, SubscriptionArn arn) {
-        return topic.subscription(arn.id()).filter(subscription -> exists(topic.key(), subscription));
+    /** Reads a subscription; empty if there is none, or if it has expired or was unsubscribed. */
+    Optional<Subscription> in(TopicHeader topic, SubscriptionArn arn) {
+        return store.findSubscription(topic, arn.id()).filter(subscription -> exists(topic.key(), subscription));
     }
 
     boolean exists(TopicKey topic, Subscription subscription) {
@@ -56,7 +59,7 @@ class SnsSubscriptionFinder {
      * Checks the caller's access. A subscriber from another account needs no permission in the topic's policy for its
      * own subscription.
      */
-    void checkAccess(AwsCaller caller, Topic topic, Subscription subscription) {
+    void checkAccess(AwsCaller caller, TopicHeader topic, Subscription subscription) {
         if (isSubscriber(caller, subscription) && !caller.account().equals(topic.account())) {
             access.checkName(caller, topic.key());
         } else {

@@ -21,6 +21,7 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.topic.TopicSubscription;
 import dev.polyqueue.platform.push.HttpAddress;
@@ -53,7 +54,7 @@ class SnsSubscriptionQueryService {
 
     GetSubscriptionAttributesResult attributes(GetSubscriptionAttributesRequest request, AwsCaller caller) {
         SubscriptionArn arn = finder.parse(request.subscriptionArn(), caller);
-        Topic topic = finder.topicOf(arn, caller).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
+        TopicHeader topic = finder.topicOf(arn, caller).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
         Subscription subscription = finder.in(topic, arn).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
         finder.checkAccess(caller, topic, subscription);
 
@@ -83,7 +84,7 @@ class SnsSubscriptionQueryService {
     }
 
     ListSubscriptionsResult listByTopic(ListSubscriptionsByTopicRequest request, AwsCaller caller) {
-        Topic topic = topicFinder.findCurrent(request.topicArn(), "TopicArn", caller);
+        Topic topic = topicFinder.findWhole(request.topicArn(), "TopicArn", caller);
         return page(
                 request.nextToken(),
                 "subscriptions of " + TopicArn.of(topic.key()),

@@ -28,6 +28,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Draft;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.PushPolicy;
 import java.util.List;
@@ -80,7 +81,7 @@ class SnsSubscriptionService {
 
     SubscribeResult subscribe(SubscribeRequest sent, AwsCaller caller) {
         // not from the cache: a subscription that another server has just removed must be created again
-        Topic topic = topicFinder
+        TopicHeader topic = topicFinder
                 .current(topicFinder.keyOf(sent.topicArn(), "TopicArn", caller))
                 .orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
         // checked first, so that policy evaluation sees only texts of a bounded length
@@ -152,21 +153,21 @@ class SnsSubscriptionService {
     }
 
     private Subscription add(LockedTopic locked, SubscribeRequest request, AwsCaller caller) {
-        Topic topic = locked.topic();
+        TopicHeader topic = locked.header();
         Draft wanted = draft(topic, request, caller); // again, because the topic may have changed
         Subscription existing = findEqual(topic, wanted, request, caller).orElse(null);
         if (existing == null) {
-            SubscriptionRules.findByEndpoint(topic, wanted).ifPresent(locked::unsubscribe); // an obsolete one
+            locked.subscriptionLike(wanted).ifPresent(locked::unsubscribe); // an obsolete one
         } else if (statusOf(existing) == CONFIRMED) {
             return existing;
         }
         Subscription subscription = existing == null ? locked.subscribe(wanted) : existing;
         return needsConfirmation(wanted, caller)
                 ? awaitConfirmation(locked, subscription, PENDING, caller)
-                : locked.change(subscription, SubscriptionRules.confirmed(subscription, true, true));
+                : locked.changeState(subscription, SubscriptionRules.confirmed(subscription, true, true));
     }
 
-    private Draft draft(Topic topic, SubscribeRequest request, AwsCaller caller) {
+    private Draft draft(TopicHeader topic, SubscribeRequest request, AwsCaller caller) {
         try {
             return rules(topic)
                     .draft(
@@ -184,8 +185,9 @@ class SnsSubscriptionService {
      * @throws dev.polyqueue.api.aws.error.AwsException if the endpoint has a subscription with other attributes or
      *     another owner
      */
-    private Optional<Subscription> findEqual(Topic topic, Draft wanted, SubscribeRequest request, AwsCaller caller) {
-        Optional<Subscription> existing = SubscriptionRules.findByEndpoint(topic, wanted)
+    private Optional<Subscription> findEqual(
+            TopicHeader topic, Draft wanted, SubscribeRequest request, AwsCaller caller) {
+        Optional<Subscription> existing = topics.findSubscriptionLike(topic, wanted)
                 .filter(subscription -> finder.exists(topic.key(), subscription))
                 .filter(subscription -> !isReplaceableBy(caller, topic, subscription));
         if (caller.signer() != null && existing.isPresent() && !mayDelete(caller, topic, existing.get())) {
@@ -205,7 +207,7 @@ class SnsSubscriptionService {
      * Whether the caller's request replaces a third account's pending subscription. Otherwise the owner of the topic or
      * the queue would unknowingly confirm that account's filter and dead-letter queue, and leave it in control.
      */
-    private static boolean isReplaceableBy(AwsCaller caller, Topic topic, Subscription subscription) {
+    private static boolean isReplaceableBy(AwsCaller caller, TopicHeader topic, Subscription subscription) {
         String owner = SubscriptionAttributes.of(subscription).owner();
         return statusOf(subscription) == PENDING
                 && !owner.equals(caller.account())
@@ -227,20 +229,23 @@ class SnsSubscriptionService {
         topicFinder.checkPartition(request.topicArn(), "Topic", caller);
         ConfirmationToken token = ConfirmationToken.check(request.token());
         // anybody may send this, so the topic is locked only for a valid token
-        Topic topic = token.topic()
-                .flatMap(topicFinder::current)
-                .filter(found -> findByToken(found, token).isPresent())
-                .orElseThrow(SnsError.UNKNOWN_TOKEN::exception);
+        Topic topic = token.topic().flatMap(topicFinder::whole).orElseThrow(SnsError.UNKNOWN_TOKEN::exception);
+        String name = topic.subscriptions().stream()
+                .filter(subscription -> accepts(topic, subscription, token))
+                .findFirst()
+                .orElseThrow(SnsError.UNKNOWN_TOKEN::exception)
+                .name();
         // unlike AWS's links, ours have no region in the host name, so only the token reveals an altered ARN
         checkRegion(request.topicArn(), topic.key().region());
         access.checkName(caller, topic.key());
         boolean signed = caller.isSigned();
         boolean protect = signed && Boolean.parseBoolean(request.authenticateOnUnsubscribe());
         return topics.edit(topic.key(), locked -> {
-                    Subscription subscription =
-                            findByToken(locked.topic(), token).orElseThrow(SnsError.UNKNOWN_TOKEN::exception);
+                    Subscription subscription = locked.subscription(name)
+                            .filter(found -> accepts(topic, found, token))
+                            .orElseThrow(SnsError.UNKNOWN_TOKEN::exception);
                     if (statusOf(subscription) != CONFIRMED) {
-                        locked.change(subscription, SubscriptionRules.confirmed(subscription, signed, protect));
+                        locked.changeState(subscription, SubscriptionRules.confirmed(subscription, signed, protect));
                     }
                     return new ConfirmSubscriptionResult(
                             SubscriptionArn.of(topic.key(), subscription.name()).toString());
@@ -256,18 +261,15 @@ class SnsSubscriptionService {
         }
     }
 
-    private Optional<Subscription> findByToken(Topic topic, ConfirmationToken token) {
-        long now = clocks.now(topic.account());
-        return topic.subscriptions().stream()
-                .filter(subscription -> token.belongsTo(subscription) && !subscription.hasExpired(now))
-                .findFirst();
+    private boolean accepts(TopicHeader topic, Subscription subscription, ConfirmationToken token) {
+        return token.belongsTo(subscription) && !subscription.hasExpired(clocks.now(topic.account()));
     }
 
     void unsubscribe(UnsubscribeRequest request, AwsCaller caller) {
         SubscriptionArn arn = finder.parse(request.subscriptionArn(), caller);
         finder.topicOf(arn, caller).ifPresent(topic -> {
             access.checkName(caller, topic.key());
-            topic.subscription(arn.id()).ifPresent(subscription -> {
+            topics.findSubscription(topic, arn.id()).ifPresent(subscription -> {
                 if (!mayDelete(caller, topic, subscription)) {
                     if (!links.accepts(subscription, request.token())) {
                         throw SnsError.UNSUBSCRIBE_NEEDS_OWNER.exception();
@@ -281,8 +283,8 @@ class SnsSubscriptionService {
 
     /** Returns false if nothing changed. */
     private boolean unsubscribe(LockedTopic locked, SubscriptionArn arn, AwsCaller caller) {
-        Topic topic = locked.topic();
-        Subscription subscription = topic.subscription(arn.id()).orElse(null);
+        TopicHeader topic = locked.header();
+        Subscription subscription = locked.subscription(arn.id()).orElse(null);
         if (subscription == null) {
             return false;
         }
@@ -306,7 +308,7 @@ class SnsSubscriptionService {
      * Whether the caller may delete a subscription permanently, without a message to its endpoint. On a server without
      * keys, every signed request may.
      */
-    private static boolean mayDelete(AwsCaller caller, Topic topic, Subscription subscription) {
+    private static boolean mayDelete(AwsCaller caller, TopicHeader topic, Subscription subscription) {
         return caller.isSigned()
                 && (caller.signer() == null
                         || caller.account().equals(topic.account())
@@ -319,7 +321,7 @@ class SnsSubscriptionService {
                 Map.of(request.attributeName(), Objects.requireNonNullElse(request.attributeValue(), ""));
         Optional<Subscription> changed = finder.topicOf(arn, caller)
                 .flatMap(found -> topics.edit(found.key(), locked -> {
-                    Topic topic = locked.topic();
+                    TopicHeader topic = locked.header();
                     Subscription subscription =
                             finder.in(topic, arn).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
                     finder.checkAccess(caller, topic, subscription);
@@ -347,21 +349,21 @@ class SnsSubscriptionService {
      */
     private Subscription awaitConfirmation(
             LockedTopic locked, Subscription subscription, SubscriptionStatus status, AwsCaller caller) {
-        TopicKey topic = locked.topic().key();
+        TopicKey topic = locked.header().key();
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         if (attributes.status() != PENDING) {
             attributes = SubscriptionRules.withStatus(attributes, status, false, false)
                     .with(TOKEN, ConfirmationToken.random(topic).text());
         }
         long expiresAt = clocks.now(topic.account()) + ConfirmationToken.VALIDITY.toMillis();
-        Subscription changed = locked.change(
+        Subscription changed = locked.changeState(
                 subscription,
                 subscription.definition().withAttributes(attributes.stored()).withExpiry(expiresAt));
         confirmations.send(locked, changed, caller.endpoint());
         return changed;
     }
 
-    private SubscriptionRules rules(Topic topic) {
+    private SubscriptionRules rules(TopicHeader topic) {
         return new SubscriptionRules(TopicAttributes.of(topic), settings.oneRegion());
     }
 

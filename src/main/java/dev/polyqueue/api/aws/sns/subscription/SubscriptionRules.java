@@ -113,22 +113,9 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 .withExpiry(definition.expiresAt());
     }
 
-    /** The stored subscription of an endpoint, in any status. A topic has at most one for each protocol. */
-    public static Optional<Subscription> find(Topic topic, String protocolName, String address) {
-        return topic.subscriptions().stream()
-                .filter(subscription -> subscription.endpoint().address().equals(address)
-                        && subscription.format().equals(protocolName))
-                .findFirst();
-    }
-
     /** Whether two definitions agree on the named attributes. Policies are compared as JSON. */
     public static boolean agree(Definition first, Definition second, Set<String> names) {
         return names.stream().allMatch(name -> Objects.equals(comparable(first, name), comparable(second, name)));
-    }
-
-    /** The subscription with the same protocol and endpoint, even if it has expired or was unsubscribed. */
-    public static Optional<Subscription> findByEndpoint(Topic topic, Subscription.Draft wanted) {
-        return find(topic, wanted.format(), wanted.endpoint().address());
     }
 
     /**

@@ -4,8 +4,8 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsTopicFinder;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ class SnsTagService {
     }
 
     TagResourceResult add(TagResourceRequest request, AwsCaller caller) {
-        Topic topic = find(request.resourceArn(), caller);
+        TopicHeader topic = find(request.resourceArn(), caller);
         Map<String, String> added = TopicTags.toMap(request.tags());
         change(topic, definition -> TopicTags.added(definition, added));
         return new TagResourceResult();
@@ -45,21 +45,21 @@ class SnsTagService {
     }
 
     ListTagsForResourceResult list(ListTagsForResourceRequest request, AwsCaller caller) {
-        Topic topic = find(request.resourceArn(), caller);
+        TopicHeader topic = find(request.resourceArn(), caller);
         return new ListTagsForResourceResult(topic.definition().tags().entrySet().stream()
                 .map(tag -> new Tag(tag.getKey(), tag.getValue()))
                 .sorted(Comparator.comparing(Tag::key))
                 .toList());
     }
 
-    private Topic find(@Nullable String arn, AwsCaller caller) {
-        Topic topic = finder.current(finder.keyOf(arn, "ResourceArn", caller))
+    private TopicHeader find(@Nullable String arn, AwsCaller caller) {
+        TopicHeader topic = finder.current(finder.keyOf(arn, "ResourceArn", caller))
                 .orElseThrow(SnsError.RESOURCE_NOT_FOUND::exception);
         access.check(caller, topic);
         return topic;
     }
 
-    private void change(Topic topic, UnaryOperator<TopicDefinition> change) {
+    private void change(TopicHeader topic, UnaryOperator<TopicDefinition> change) {
         if (topics.change(topic.key(), change).isEmpty()) {
             throw SnsError.RESOURCE_NOT_FOUND.exception();
         }

@@ -4,7 +4,6 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import jakarta.validation.Valid;
 
 /**
@@ -41,7 +40,6 @@ class SnsTopicController {
 
     /** Returns the attributes, including the subscription counts: contract section 2.2. */
     @AwsAction("GetTopicAttributes")
-    @LargeRead
     GetTopicAttributesResult getTopicAttributes(@Valid GetTopicAttributesRequest request, AwsCaller caller) {
         return topics.getAttributes(request, caller);
     }
@@ -60,7 +58,6 @@ class SnsTopicController {
 
     /** Returns the data protection policy as it was put: contract section 2.2. */
     @AwsAction("GetDataProtectionPolicy")
-    @LargeRead
     GetDataProtectionPolicyResult getDataProtectionPolicy(
             @Valid GetDataProtectionPolicyRequest request, AwsCaller caller) {
         return topics.getDataProtectionPolicy(request, caller);

@@ -15,6 +15,7 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.LinkedHashMap;
@@ -101,10 +102,10 @@ class SnsTopicService {
     }
 
     /** Bypasses the cache, which may still hold a topic that another server has deleted; none would be created then. */
-    private Topic findOrCreate(TopicKey key, TopicDefinition definition) {
-        return topics.find(key)
+    private TopicHeader findOrCreate(TopicKey key, TopicDefinition definition) {
+        return topics.findHeader(key)
                 .or(() -> topics.create(key, definition))
-                .or(() -> topics.find(key))
+                .or(() -> topics.findHeader(key))
                 .orElseThrow(AwsError.SERVICE_UNAVAILABLE::exception); // created and deleted concurrently
     }
 
@@ -138,20 +139,19 @@ class SnsTopicService {
     }
 
     GetTopicAttributesResult getAttributes(GetTopicAttributesRequest request, AwsCaller caller) {
-        Topic topic = finder.findCurrent(request.topicArn(), TOPIC_ARN, caller);
+        Topic topic = finder.findWhole(request.topicArn(), TOPIC_ARN, caller);
         return new GetTopicAttributesResult(TopicDefinitions.attributes(topic, clocks.now(topic.account())));
     }
 
     void setAttribute(SetTopicAttributesRequest request, AwsCaller caller) {
-        Topic topic = finder.findCurrent(request.topicArn(), TOPIC_ARN, caller);
+        TopicHeader topic = finder.findCurrent(request.topicArn(), TOPIC_ARN, caller);
         Map<String, String> attribute =
                 Map.of(request.attributeName(), Objects.requireNonNullElse(request.attributeValue(), ""));
         long now = clocks.now(topic.account());
         Optional<Topic> stored = topics.edit(topic.key(), locked -> {
-            Topic current = locked.topic(); // includes concurrently added subscriptions
-            TopicDefinition changed = TopicDefinitions.change(current.definition(), attribute, now);
+            TopicDefinition changed = TopicDefinitions.change(locked.header().definition(), attribute, now);
             if (attribute.containsKey(TopicAttribute.MAXIMUM_MESSAGE_SIZE)) {
-                TopicDefinitions.checkSubscribers(current, changed, now);
+                TopicDefinitions.checkSubscribers(locked.topic(), changed, now);
             }
             return locked.define(changed);
         });
@@ -167,7 +167,7 @@ class SnsTopicService {
     }
 
     GetDataProtectionPolicyResult getDataProtectionPolicy(GetDataProtectionPolicyRequest request, AwsCaller caller) {
-        Topic topic = finder.findCurrent(request.resourceArn(), RESOURCE_ARN, caller);
+        TopicHeader topic = finder.findCurrent(request.resourceArn(), RESOURCE_ARN, caller);
         return new GetDataProtectionPolicyResult(
                 topic.definition().attributes().get(TopicDefinitions.DATA_PROTECTION_POLICY));
     }

@@ -9,9 +9,12 @@ import dev.polyqueue.api.aws.protocol.ErrorResponse;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsErrorShape;
 import dev.polyqueue.api.aws.web.BodyTooLongException;
+import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.platform.dispatch.ApiCall;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,14 @@ class SnsExceptionHandler {
     @ExceptionHandler(BodyTooLongException.class)
     ResponseEntity<ErrorResponse> tooLong() {
         return refused(SnsError.MESSAGE_TOO_LONG.exception());
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> overLimit(DefinitionLimitException full, ApiCall call) {
+        ErrorShape shape = Objects.toString(call.action()).contains("Subscri")
+                ? SnsErrorShape.SUBSCRIPTION_LIMIT_EXCEEDED
+                : SnsErrorShape.TOPIC_LIMIT_EXCEEDED;
+        return refused(new AwsException(shape, Objects.toString(full.getMessage())));
     }
 
     @ExceptionHandler(OverloadedException.class)

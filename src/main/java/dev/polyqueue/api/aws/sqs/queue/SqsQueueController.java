@@ -5,7 +5,6 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.dispatch.ApiController;
 import dev.polyqueue.platform.dispatch.DirectCall;
-import dev.polyqueue.platform.dispatch.LargeRead;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
 
@@ -56,7 +55,6 @@ class SqsQueueController {
 
     /** Returns attributes, including the message counts: contract sections 2.6, 3.1. */
     @AwsAction("GetQueueAttributes")
-    @LargeRead
     Callable<GetQueueAttributesResult> getQueueAttributes(@Valid GetQueueAttributesRequest request, AwsCaller caller) {
         return DirectCall.unless(
                 QueueAttribute.includeCounter(request.attributeNames()), () -> queues.getAttributes(request, caller));

@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsErrorShape;
 import dev.polyqueue.api.aws.sqs.message.SqsSendService;
 import dev.polyqueue.api.aws.web.BodyTooLongException;
+import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -64,6 +65,11 @@ class SqsExceptionHandler {
     @ExceptionHandler(BodyTooLongException.class)
     ResponseEntity<ErrorResponse> tooLong(SqsCall call) {
         return refused(SqsError.MESSAGE_TOO_LONG.exception(SqsSendService.MAX_BYTES), call);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> overLimit(DefinitionLimitException full, SqsCall call) {
+        return refused(new AwsException(SqsErrorShape.OVER_LIMIT, Objects.toString(full.getMessage())), call);
     }
 
     @ExceptionHandler(OverloadedException.class)

@@ -1,0 +1,159 @@
+package dev.polyqueue.resilience;
+
+import static dev.polyqueue.resilience.RawCalls.MAPPINGS;
+import static dev.polyqueue.resilience.RawCalls.element;
+import static dev.polyqueue.resilience.RawCalls.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Objects;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Test;
+
+/** The limit on stored definitions. {@code MemoryLimitIT} tests the effect on the heap. */
+@UsesExclusiveServer
+class DefinitionLimitIT {
+
+    private static final String OCI_QUEUE = """
+            {"displayName": "%s", "compartmentId": "ocid1.compartment.oc1..limit",
+             "capabilities": [{"type": "CONSUMER_GROUPS"}], "freeformTags": {"team": "billing"}}""";
+    private static final String FILTER = "&AttributeName=FilterPolicy&AttributeValue=";
+
+    private final TestServer server = SharedServer.EXCLUSIVE.get();
+    private final RawCalls calls = new RawCalls(server.url());
+    private final RawOci oci = new RawOci(server.url());
+
+    @Test
+    void eachApiRefusesGrowthWithItsQuotaErrorAndStoresNothing() {
+        String queue = element(calls.sqs("CreateQueue&QueueName=grown"), "QueueUrl");
+        String topic = element(calls.sns("CreateTopic&Name=grown"), "TopicArn");
+        String subscribe = "Subscribe&Protocol=sms&TopicArn=" + topic + "&Endpoint=";
+        String subscription = element(calls.sns(subscribe + "1"), "SubscriptionArn");
+        String ociQueue = calls.createInOci("/queues", OCI_QUEUE.formatted("grown"));
+        ok(calls.mnsPut("/topics/grown"));
+        long before = storedBytes();
+
+        aboveTheLimit(() -> {
+            refused(calls.sqs("CreateQueue&QueueName=refused"), 403, "OverLimit");
+            refused(calls.sqs("TagQueue&Tag.1.Key=a&Tag.1.Value=b&QueueUrl=" + queue), 403, "OverLimit");
+            refused(calls.sns("CreateTopic&Name=refused"), 403, "TopicLimitExceeded");
+            refused(
+                    calls.sns("SetTopicAttributes&AttributeName=DisplayName&AttributeValue=a&TopicArn=" + topic),
+                    403,
+                    "TopicLimitExceeded");
+            refused(calls.sns(subscribe + "2"), 403, "SubscriptionLimitExceeded");
+            refused(
+                    calls.sns("SetSubscriptionAttributes&SubscriptionArn=" + subscription + FILTER + "{\"a\":[1]}"),
+                    403,
+                    "SubscriptionLimitExceeded");
+            refused(mapping(topic.replace(":sns:", ":sqs:")), 400, "");
+            refused(calls.post(RawOci.VERSION + "/queues", OCI_QUEUE.formatted("refused")), 400, "LimitExceeded");
+            refused(calls.post(RawOci.VERSION + "/consumerGroups", group(ociQueue)), 400, "LimitExceeded");
+            refused(calls.mnsPut("/queues/refused"), 400, "QueueNumExceededLimit");
+            refused(calls.mnsPut("/topics/refused"), 400, "QueueNumExceededLimit");
+            refused(calls.mnsSubscribe("grown", "refused"), 400, "QueueNumExceededLimit");
+            refused(calls.post("/_polyqueue/topics?api=sns", "{\"name\": \"refused\"}"), 400, "LimitExceeded");
+        });
+
+        assertThat(storedBytes()).isEqualTo(before);
+        assertThat(element(calls.sns("ListSubscriptionsByTopic&TopicArn=" + topic), "Endpoint"))
+                .isEqualTo("1");
+        ok(calls.sns(subscribe + "2"));
+    }
+
+    @Test
+    void aboveTheLimitEverythingCanStillBeUsedShrunkAndDeleted() {
+        long before = storedBytes();
+        String create = "CreateQueue&QueueName=shrunk&Tag.1.Key=a&Tag.1.Value=b";
+        String queue = "&QueueUrl=" + element(calls.sqs(create), "QueueUrl");
+        String topic = element(calls.sns("CreateTopic&Name=shrunk"), "TopicArn");
+        String arn = topic.replace(":sns:", ":sqs:");
+        String subscribe = "Subscribe&Protocol=sqs&TopicArn=" + topic + "&Endpoint=" + arn;
+        String subscription = "&SubscriptionArn=" + element(calls.sns(subscribe), "SubscriptionArn");
+        ok(calls.sns("SetSubscriptionAttributes" + subscription + FILTER + "{\"a\":[1,2]}"));
+        String mapping = StringUtils.substringBetween(ok(mapping(arn)), "\"UUID\":\"", "\"");
+        String ociQueue = calls.createInOci("/queues", OCI_QUEUE.formatted("shrunk"));
+        String ociGroup = calls.createInOci("/consumerGroups", group(ociQueue));
+        ok(calls.mnsPut("/topics/shrunk"));
+        ok(calls.mnsSubscribe("shrunk", "s"));
+
+        aboveTheLimit(() -> {
+            ok(calls.sqs(create));
+            ok(calls.sns(subscribe));
+            ok(calls.sqs("SetQueueAttributes&Attribute.1.Name=VisibilityTimeout&Attribute.1.Value=3000" + queue));
+            ok(calls.sqs("SendMessage&MessageBody=a" + queue));
+            ok(calls.sqs("PurgeQueue" + queue));
+            oci.post("/queues/" + ociQueue + "/actions/purge", "{\"purgeType\": \"BOTH\"}")
+                    .accepted();
+            ok(calls.sqs("UntagQueue&TagKey.1=a" + queue));
+            ok(calls.sns("SetSubscriptionAttributes" + subscription + FILTER + "{\"a\":[1]}"));
+
+            ok(calls.request(MAPPINGS + "/" + mapping).DELETE());
+            ok(calls.sns("Unsubscribe" + subscription));
+            ok(calls.sns("DeleteTopic&TopicArn=" + topic));
+            ok(calls.sqs("DeleteQueue" + queue));
+            oci.delete("/consumerGroups/" + ociGroup).accepted();
+            oci.delete("/queues/" + ociQueue).accepted();
+            ok(calls.mns("/topics/shrunk").DELETE());
+        });
+
+        assertThat(storedBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void tenThousandOrdinaryQueuesFitIntoTheDefaultLimitOfA384MbHeap() {
+        String policy = """
+                {"Statement": [{"Effect": "Allow", "Principal": {"Service": "sns.amazonaws.com"},
+                 "Action": "sqs:SendMessage", "Resource": "arn:aws:sqs:us-east-1:000000000000:ordinary",
+                 "Condition": {"ArnEquals": {"aws:SourceArn": "arn:aws:sns:us-east-1:000000000000:orders"}}}]}""";
+        List<Runnable> creations = List.of(
+                () -> ok(calls.sqs("CreateQueue&QueueName=ordinary&Tag.1.Key=team&Tag.1.Value=billing"
+                        + "&Attribute.1.Name=Policy&Attribute.1.Value=" + policy)),
+                () -> calls.createInOci("/queues", OCI_QUEUE.formatted("ordinary")),
+                () -> ok(calls.mnsPut("/queues/ordinary")));
+
+        assertThat(creations).allSatisfy(creation -> {
+            long before = storedBytes();
+            creation.run();
+            assertThat(10_000 * (storedBytes() - before)).isBetween(10_000_000L, (384L << 20) / 12);
+        });
+    }
+
+    private HttpRequest.Builder mapping(String queueArn) {
+        return calls.post(MAPPINGS, """
+                {"FunctionName": "limited", "EventSourceArn": "%s", "Enabled": false}""".formatted(queueArn));
+    }
+
+    private static String group(String queueId) {
+        return "{\"displayName\": \"group\", \"queueId\": \"" + queueId + "\"}";
+    }
+
+    private static void refused(HttpRequest.Builder request, int status, String code) {
+        HttpResponse<String> response = Http.send(request);
+        assertThat(response.body()).contains(code, "POLYQUEUE_DEFINITION_LIMIT");
+        assertThat(response.statusCode()).isEqualTo(status);
+    }
+
+    /** As after an upgrade, or a restart with a smaller heap. */
+    private void aboveTheLimit(Runnable action) {
+        String add = "UPDATE definition_size SET bytes = bytes + ? WHERE id = 1";
+        server.database().jdbc().update(add, 1L << 40);
+        try {
+            action.run();
+        } finally {
+            server.database().jdbc().update(add, -(1L << 40));
+        }
+    }
+
+    private long storedBytes() {
+        return Objects.requireNonNull(
+                server.database().jdbc().queryForObject("SELECT sum(bytes) FROM definition_size", Long.class));
+    }
+}

@@ -1,0 +1,174 @@
+package dev.polyqueue.resilience;
+
+import static dev.polyqueue.resilience.RawCalls.element;
+import static dev.polyqueue.resilience.RawCalls.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import jakarta.persistence.EntityManagerFactory;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.SessionFactory;
+import org.hibernate.stat.Statistics;
+import org.junit.jupiter.api.Test;
+
+/** What a request loads does not grow with the neighbors of its subscription, or with an account's deletions. */
+@UsesExclusiveServer
+class LoadedRowsIT {
+
+    private static final int NEIGHBORS = 30;
+
+    private final TestServer server = SharedServer.EXCLUSIVE.get();
+    private final RawCalls calls = new RawCalls(server.url());
+    private final RawOci oci = new RawOci(server.url());
+
+    @Test
+    void anSnsSubscriptionIsReadAndChangedByItself() {
+        String topic = element(calls.sns("CreateTopic&Name=crowded"), "TopicArn");
+        String subscribe = "Subscribe&Protocol=sms&TopicArn=" + topic + "&Endpoint=";
+        IntStream.range(0, NEIGHBORS).forEach(i -> ok(calls.sns(subscribe + i)));
+        HttpRequest.Builder read = calls.sns("GetTopicAttributes&TopicArn=" + topic);
+
+        assertThat(loads("Subscription", () -> {
+                    String arn = "&SubscriptionArn=" + element(calls.sns(subscribe + "777"), "SubscriptionArn");
+                    ok(calls.sns("GetSubscriptionAttributes" + arn));
+                    ok(calls.sns(
+                            "SetSubscriptionAttributes&AttributeName=FilterPolicy&AttributeValue={\"a\":[1]}" + arn));
+                    ok(calls.sns("Unsubscribe" + arn));
+                    ok(calls.sns("ListTagsForResource&ResourceArn=" + topic));
+                }))
+                .isBetween(1L, 8L);
+
+        assertThat(loads("Subscription", () -> Stream.generate(() -> Http.sendAsync(read))
+                        .limit(10)
+                        .toList()
+                        .forEach(answer -> assertThat(answer.join().statusCode()).isEqualTo(200))))
+                .as("simultaneous readers of the whole topic share one copy")
+                .isEqualTo(NEIGHBORS);
+    }
+
+    @Test
+    void anMnsSubscriptionIsReadAndChangedByItselfAndAPublishReadsOnlyTheChange() {
+        ok(calls.mnsPut("/topics/crowded"));
+        IntStream.range(0, NEIGHBORS).forEach(i -> ok(calls.mnsSubscribe("crowded", "s" + i)));
+        ok(calls.mnsPut("/queues/crowded"));
+        HttpRequest.Builder publish = calls.mns("/topics/crowded/messages")
+                .POST(BodyPublishers.ofString("<Message><MessageBody>news</MessageBody></Message>"));
+        String path = "/topics/crowded/subscriptions/own";
+
+        assertThat(loads("Subscription", () -> {
+                    ok(calls.mnsSubscribe("crowded", "own"));
+                    ok(calls.mns(path));
+                    ok(calls.mns(path).DELETE());
+                    ok(calls.mns("/topics/crowded"));
+                }))
+                .isBetween(1L, 4L);
+
+        ok(publish);
+        ok(calls.mns(path).PUT(BodyPublishers.ofString("""
+                <Subscription><Endpoint>acs:mns:cn-hangzhou:1:queues/crowded</Endpoint>
+                <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat></Subscription>""")));
+        assertThat(loads("Subscription", () -> ok(publish))).isBetween(1L, 2L);
+        assertThat(ok(calls.mns("/queues/crowded/messages"))).contains("news");
+        ok(calls.mns("/topics/crowded").DELETE());
+    }
+
+    @Test
+    void ociReadsOnlyTheDeletedResourcesThatItReturns() {
+        String queue = createOciQueue("kept", "parent");
+        List<String> queues = new ArrayList<>();
+        List<String> groups = new ArrayList<>();
+        for (int i = 10; i < 10 + NEIGHBORS; i++) {
+            String deleted = createOciQueue("deletions", "gone" + i);
+            String group = calls.createInOci("/consumerGroups", """
+                    {"displayName": "gone%d", "queueId": "%s"}""".formatted(i, queue));
+            oci.delete("/queues/" + deleted).accepted();
+            oci.delete("/consumerGroups/" + group).accepted();
+            queues.add(deleted);
+            groups.add(group);
+        }
+        // Reading any record but the first three of each kind now fails the request
+        String beyond = "WHERE name BETWEEN 'gone13' AND 'gone99'";
+        server.database().jdbc().update("UPDATE deleted_resource SET last_state = 'unreadable' " + beyond);
+        String page = "&sortBy=displayName&limit=2";
+
+        try {
+            assertThat(loads("WorkRequest", () -> {
+                        assertThat(ids("/queues?compartmentId=deletions" + page)).isEqualTo(queues.subList(0, 2));
+                        assertThat(ids("/queues?displayName=gone11")).containsExactly(queues.get(1));
+                        assertThat(ids("/queues?displayName=parent")).containsExactly(queue);
+                        assertThat(ids("/consumerGroups?lifecycleState=DELETED&queueId=" + queue + page))
+                                .isEqualTo(groups.subList(0, 2));
+                        assertThat(oci.get("/queues/" + queues.get(0)).body()).contains("DELETED");
+                        assertThat(oci.get("/consumerGroups/" + groups.get(0)).body())
+                                .contains("DELETED", "gone10");
+                    }))
+                    .isZero();
+        } finally {
+            server.database().jdbc().update("DELETE FROM deleted_resource " + beyond);
+        }
+    }
+
+    @Test
+    void ociPagesMergeExistingAndDeletedQueuesInEveryOrder() {
+        List<String> names = List.of("a", "b\\u0000", "c", "c", "c", "\uff5e", "\ud83d\ude00");
+        for (int i = 0; i < names.size(); i++) {
+            String queue = createOciQueue("paged", names.get(i));
+            if (i % 3 != 0) {
+                oci.delete("/queues/" + queue).accepted();
+            }
+        }
+
+        for (String by : List.of("displayName", "timeCreated")) {
+            for (String order : List.of("ASC", "DESC")) {
+                String list = "/queues?compartmentId=paged&sortBy=" + by + "&sortOrder=" + order;
+                RawOci.Answer page = oci.get(list + "&limit=1");
+                List<String> paged = new ArrayList<>(page.texts("/items", "id"));
+                while (page.has("opc-next-page")) {
+                    page = oci.get(list + "&limit=1&page=" + page.header("opc-next-page"));
+                    paged.addAll(page.texts("/items", "id"));
+                }
+                assertThat(paged).hasSameSizeAs(names).isEqualTo(ids(list));
+            }
+        }
+    }
+
+    private String createOciQueue(String compartment, String name) {
+        return calls.createInOci("/queues", """
+                {"displayName": "%s", "compartmentId": "%s", "capabilities": [{"type": "CONSUMER_GROUPS"}]}
+                """.formatted(name, compartment));
+    }
+
+    private List<String> ids(String list) {
+        return oci.get(list).ok().texts("/items", "id");
+    }
+
+    /** Counts the rows of an entity that the server loads during some requests. */
+    private long loads(String entity, Runnable requests) {
+        Statistics hibernate = server.bean(EntityManagerFactory.class)
+                .unwrap(SessionFactory.class)
+                .getStatistics();
+        server.withoutJobs(() -> {
+            hibernate.clear();
+            hibernate.setStatisticsEnabled(true);
+            try {
+                requests.run();
+            } finally {
+                hibernate.setStatisticsEnabled(false);
+            }
+        });
+        String name = Stream.of(hibernate.getEntityNames())
+                .filter(each -> each.endsWith("." + entity + "Entity"))
+                .findFirst()
+                .orElseThrow();
+        return hibernate.getEntityStatistics(name).getLoadCount();
+    }
+}
