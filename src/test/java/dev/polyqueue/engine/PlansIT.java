@@ -427,7 +427,7 @@ class PlansIT {
                 SELECT format('%L::%s', CASE WHEN type::text LIKE '%[]' THEN '{"' || value || '"}' ELSE value END, type)
                 FROM pg_prepared_statements, unnest(parameter_types) AS type, coalesce(
                   CASE replace(type::text, '[]', '') WHEN 'boolean' THEN 'false' WHEN 'tid' THEN '(0,1)'
-                    WHEN 'timestamp with time zone' THEN 'epoch' END, '1') AS value
+                    WHEN 'timestamp with time zone' THEN 'epoch' WHEN 'uuid' THEN md5('') END, '1') AS value
                 """).lines().toList();
         return lines("EXPLAIN (COSTS OFF) "
                 + Pattern.compile("\\$(\\d+)")

@@ -45,7 +45,8 @@ final class Backup {
 
     private static final String HAS_SERVERS = """
             SELECT EXISTS (SELECT FROM pg_stat_activity
-                           WHERE datname = current_database() AND application_name = ? AND query_start > now())
+                           WHERE datname = current_database() AND application_name = ? AND query_start > now()
+                             AND pid <> pg_backend_pid())
             """;
 
     private static final String HAS_UNFINISHED_COMMITS = """
