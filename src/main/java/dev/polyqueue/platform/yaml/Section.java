@@ -85,6 +85,11 @@ public final class Section {
         return entry == null ? null : entry.value();
     }
 
+    /** Whether the mapping has a key, even an unknown one. */
+    public boolean mentions(String key) {
+        return section.at(key) != null;
+    }
+
     /** Like {@link #value}, but if the key is absent, takes the unknown key that was reported as its misspelling. */
     public @Nullable Value valueOrMisspelled(String key) {
         return entries.containsKey(key)

@@ -197,14 +197,20 @@ public final class YamlFile {
         return null;
     }
 
-    /** The texts that a key has anywhere in the file that was read, even if a duplicate key has replaced them. */
-    public Set<String> textsOf(String key) {
-        return converted.keySet().stream()
-                .flatMap(node -> node instanceof MappingNode mapping ? mapping.getValue().stream() : Stream.empty())
-                .filter(tuple -> tuple.getKeyNode() instanceof ScalarNode scalar
-                        && scalar.getValue().equals(key))
-                .flatMap(tuple ->
-                        tuple.getValueNode() instanceof ScalarNode text ? Stream.of(text.getValue()) : Stream.empty())
+    /**
+     * The texts at a path of keys in the file that was read, even if a duplicate key has replaced them. A list on the
+     * way stands for each of its items.
+     */
+    public Set<String> textsOf(String... path) {
+        Stream<Node> nodes = converted.keySet().stream();
+        for (String key : path) {
+            nodes = nodes.flatMap(node -> node instanceof MappingNode map ? map.getValue().stream() : Stream.empty())
+                    .filter(tuple -> tuple.getKeyNode() instanceof ScalarNode scalar
+                            && scalar.getValue().equals(key))
+                    .map(tuple -> tuple.getValueNode())
+                    .flatMap(node -> node instanceof SequenceNode list ? list.getValue().stream() : Stream.of(node));
+        }
+        return nodes.flatMap(node -> node instanceof ScalarNode text ? Stream.of(text.getValue()) : Stream.empty())
                 .collect(Collectors.toSet());
     }
 

@@ -4,6 +4,7 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,9 @@ record EntryList(String section, String noun, String idField, List<String> field
         boolean isWellFormed = !file.items(section).isEmpty();
         Map<String, T> entries = new HashMap<>();
         Map<String, Location> locations = new HashMap<>();
-        for (Value item : Value.oneOrMore(file.valueOrMisspelled(section))) {
+        List<Value> items = Value.oneOrMore(file.valueOrMisspelled(section));
+        for (int index = 0; index < items.size(); index++) {
+            Value item = items.get(index);
             int before = problems.count();
             // A malformed or misspelled list is one mistake, and makes all of its entries faulty
             Section entry = new Section(item, "a " + noun, fields, isWellFormed ? problems : new Problems());
@@ -41,9 +44,23 @@ record EntryList(String section, String noun, String idField, List<String> field
                 problems.add(
                         item.location(), "the " + noun + " " + id + " is already declared on line " + first.line());
             }
-            T version = read != null && problems.count() == before ? read : previous.get(id);
+            boolean isFaulty = read == null || problems.count() > before || mayHaveLostAField(file, items, index);
+            T version = isFaulty ? previous.get(id) : read;
             entries.compute(id, (same, earlier) -> version);
         }
         return entries;
+    }
+
+    /**
+     * A stray dash moves an entry's last fields into the next item, and missing indentation moves them to the top
+     * level. What remains looks valid, but may lack its restrictions.
+     */
+    private boolean mayHaveLostAField(Section file, List<Value> items, int index) {
+        if (index == items.size() - 1) {
+            return fields.stream().anyMatch(file::mentions);
+        }
+        return Collections.disjoint(
+                Value.members(items.get(index)).keySet(),
+                Value.members(items.get(index + 1)).keySet());
     }
 }

@@ -127,7 +127,7 @@ public final class KeyRing<S> {
 
     /** Removes the file's keys that it no longer names, and closes the API unless the file still opens it. */
     void applyRemovals(YamlFile file) {
-        Set<String> named = file.textsOf(KeyEntry.ID);
+        Set<String> named = file.textsOf(format.section(), KeyEntry.ID);
         Map<String, Key<S>> remaining = new HashMap<>(current);
         remaining.keySet().removeIf(id -> !named.contains(id) && !settings.containsKey(id));
         current = Map.copyOf(remaining);

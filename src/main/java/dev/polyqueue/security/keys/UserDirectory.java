@@ -45,7 +45,7 @@ public final class UserDirectory {
     /** Removes the users that the file no longer names. */
     void applyRemovals(YamlFile file) {
         Map<String, UserEntry> remaining = new HashMap<>(current);
-        remaining.keySet().retainAll(file.textsOf(NAME));
+        remaining.keySet().retainAll(file.textsOf(SECTION, NAME));
         current = Map.copyOf(remaining);
     }
 

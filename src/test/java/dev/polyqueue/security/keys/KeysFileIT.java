@@ -174,7 +174,10 @@ class KeysFileIT {
                 "sqss: [{id: A, secret: new}]",
                 "sqs: [{id: A, secret: new}]\nsqs: []",
                 "sqs: [{id: A}]\nrevoked: [{id: GONE, secret: old}]",
-                "sqs: [{id: A}, {secret: old}, GONE]"
+                "sqs: [{id: A}, {secret: old}, GONE]",
+                "sqs:\n  - id: A\n    secret: old\n  - queues: [a]",
+                "sqs:\n  - id: A\n    secret: old\nqueues: [a]",
+                "sqs: [{id: A, secret: old, secret: new, name: gone}]\nmns: [{id: GONE, secret: old}]"
             })
     void removalsApplyDespiteAMistakeAndTheFaultyEntryKeepsItsPreviousVersion(String keys) throws IOException {
         start("sqs: [{id: A, secret: old, queues: [a]}, {id: GONE, secret: old}]\n" + TestUsers.YAML
@@ -205,6 +208,17 @@ class KeysFileIT {
         assertThat(users().find(TestUsers.OPERATOR)).map(UserEntry::role).contains(Role.VIEWER);
         assertThat(users().find(TestUsers.VIEWER)).map(UserEntry::role).contains(Role.VIEWER);
         assertThat(users().find("new")).isEmpty();
+    }
+
+    @Test
+    void aSecretIsReplacedBesideAKeyWithoutAnIdAndAnUnknownSection() throws IOException {
+        start("sqs: [{id: A, secret: old}, {id: B, secret: old}]");
+
+        write("sqs: [{id: A, secret: new, name: first}, {secret: new}, {id: B, secret: new, name: last}]\nnotes: x");
+        refresh();
+
+        assertThat(keys("sqs").find("A").name()).isEqualTo("first");
+        assertThat(keys("sqs").find("B").name()).isEqualTo("last");
     }
 
     @Test
