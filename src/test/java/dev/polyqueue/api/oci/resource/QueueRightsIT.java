@@ -146,7 +146,8 @@ class QueueRightsIT {
 
         assertForbidden(send("team", "GET", "/queues/" + queue, ""));
         assertForbidden(send("team", "GET", "/consumerGroups/" + consumerGroup, ""));
-        for (String list : List.of("/queues?lifecycleState=DELETED", "/consumerGroups?queueId=" + queue)) {
+        for (String list :
+                List.of("/queues?compartmentId=c&lifecycleState=DELETED", "/consumerGroups?queueId=" + queue)) {
             assertThat(send("owner", "GET", list, "").items()).isNotEmpty();
             assertThat(send("team", "GET", list, "").items()).isEmpty();
         }

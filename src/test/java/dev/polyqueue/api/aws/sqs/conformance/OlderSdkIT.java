@@ -88,7 +88,7 @@ class OlderSdkIT {
         }
     }
 
-    /** Loads the SDK and {@link OlderSdk} itself instead of taking them from the class path of the tests. */
+    /** Loads its own copies of the SDK, of {@link OlderSdk}, and of our client, whose guard extends an SDK class. */
     private static final class Apart extends URLClassLoader {
 
         Apart(URL[] urls) {
@@ -98,7 +98,9 @@ class OlderSdkIT {
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
             synchronized (getClassLoadingLock(name)) {
-                boolean own = name.startsWith("com.amazonaws.") || name.equals(OlderSdk.class.getName());
+                boolean own = name.startsWith("com.amazonaws.")
+                        || name.startsWith("dev.polyqueue.junit.")
+                        || name.equals(OlderSdk.class.getName());
                 if (own && findLoadedClass(name) == null) {
                     return findClass(name);
                 }
