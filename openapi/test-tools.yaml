@@ -1292,11 +1292,14 @@ components:
           description: "The file's path on the client, for messages and for telling stacks apart. The server never opens it"
           maxLength: 1000
           minLength: 0
+        bytes:
+          type: string
+          description: "The file's content in Base64. It is UTF-8, or UTF-16 with a byte order mark"
         text:
           type: string
+          description: "The file's content as text, instead of `bytes`"
       required:
       - name
-      - text
     EventView:
       type: object
       description: An event in the life of a message.

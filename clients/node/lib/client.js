@@ -6,6 +6,7 @@ const { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } = require
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
 const { URL, URLSearchParams, fileURLToPath } = require('node:url');
+const { TextDecoder } = require('node:util');
 const { run, runSync, serverUrl } = require('./bridge');
 const { withoutReserved } = require('./environment');
 const { shared } = require('./main-context');
@@ -343,16 +344,16 @@ function writeOciConfig({ profile, privateKey }) {
   return directory;
 }
 
-/** Reads a file, or the manifest and the stacks of a cdk.out directory. */
+/** Reads a file, or the manifest and the stacks of a cdk.out directory. The server decodes the text. */
 function readQueueFiles(location) {
-  const read = (name) => ({ name, text: readFileSync(name, 'utf8') });
+  const read = (name) => ({ name, bytes: readFileSync(name, 'base64') });
   const path = location.href ? fileURLToPath(location.href) : location;
-  if (!existsSync(join(path, 'manifest.json'))) return [read(path)];
-  const manifest = read(join(path, 'manifest.json'));
-  const stacks = Object.values(JSON.parse(manifest.text).artifacts ?? {})
+  const manifest = join(path, 'manifest.json');
+  if (!existsSync(manifest)) return [read(path)];
+  const stacks = Object.values(JSON.parse(new TextDecoder().decode(readFileSync(manifest))).artifacts ?? {})
     .filter((artifact) => artifact.type === 'aws:cloudformation:stack')
     .map((stack) => read(join(path, stack.properties.templateFile)));
-  return [manifest, ...stacks];
+  return [read(manifest), ...stacks];
 }
 
 /** Avoids console.log, which would mix with a reporter's output. */

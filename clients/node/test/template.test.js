@@ -1,5 +1,7 @@
 // Accounts that a SAM template declares.
 const assert = require('node:assert/strict');
+const { mkdtempSync, rmSync, writeFileSync } = require('node:fs');
+const { tmpdir } = require('node:os');
 const path = require('node:path');
 const { test } = require('node:test');
 const { pathToFileURL } = require('node:url');
@@ -27,6 +29,21 @@ test('a template takes parameters, and is reported once', (t) => {
   assert.deepEqual([notes.callCount(), warnings.callCount()], [1, 1]);
   assert.match(notes.calls[0].arguments[0], /^Polyqueue: Loaded 3 queues/);
   assert.match(warnings.calls[0].arguments[0], /^Polyqueue warning: .*Nightly/);
+});
+
+test('a file loads in any Unicode encoding, and is refused by name in another', (t) => {
+  const directory = mkdtempSync(path.join(tmpdir(), 'polyqueue-'));
+  t.after(() => rmSync(directory, { recursive: true }));
+  function loadIn(encoding, mark = '') {
+    const file = path.join(directory, 'queues.yaml');
+    writeFileSync(file, `${mark}oci: {compartmentId: c, queues: [{displayName: Größe}]}`, encoding);
+    return load(t, file);
+  }
+
+  for (const account of [loadIn('utf8'), loadIn('utf8', '\ufeff'), loadIn('utf16le', '\ufeff')]) {
+    assert.match(account.queueId('Größe'), /^ocid1\.queue/);
+  }
+  assert.throws(() => loadIn('latin1'), /queues\.yaml.*UTF-8/);
 });
 
 test("a handler runs as the template's function", async (t) => {

@@ -74,17 +74,17 @@ _printed: set[str] = set()
 
 
 def _read_queue_files(root: Path, path: Path) -> list[dict[str, str]]:
-    """Reads a file, or the manifest and the stacks of a ``cdk.out`` directory."""
+    """Reads a file, or the manifest and the stacks of a ``cdk.out`` directory. The server decodes the text."""
 
     def read(name: Path) -> dict[str, str]:
-        return {"name": str(name), "text": (root / name).read_text(encoding="utf-8")}
+        return {"name": str(name), "bytes": base64.b64encode((root / name).read_bytes()).decode()}
 
     if not (root / path).is_dir():
         return [read(path)]
-    manifest = read(path / "manifest.json")
-    artifacts = json.loads(manifest["text"]).get("artifacts", {}).values()
+    manifest = path / "manifest.json"
+    artifacts = json.loads((root / manifest).read_bytes()).get("artifacts", {}).values()
     stacks = [each for each in artifacts if each["type"] == "aws:cloudformation:stack"]
-    return [manifest, *(read(path / stack["properties"]["templateFile"]) for stack in stacks)]
+    return [read(manifest), *(read(path / stack["properties"]["templateFile"]) for stack in stacks)]
 
 
 def _print_once(notes: list[str], template_warnings: list[str]) -> None:

@@ -33,6 +33,21 @@ def test_a_handler_runs_as_the_templates_function():
         assert records.get(timeout=60)["Sns"]["Message"] == "ü"
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_a_file_loads_in_any_unicode_encoding(tmp_path, encoding):
+    (tmp_path / "queues.yaml").write_text("oci: {compartmentId: c, queues: [{displayName: Größe}]}", encoding)
+
+    with Polyqueue(os.environ["POLYQUEUE_URL"], queues=tmp_path / "queues.yaml") as account:
+        assert account.queue_id("Größe").startswith("ocid1.queue")
+
+
+def test_a_file_in_another_encoding_is_refused_by_name(tmp_path):
+    (tmp_path / "queues.yaml").write_text("# Größe", "cp1252")
+
+    with pytest.raises(ValueError, match=r"queues.yaml.*UTF-8"):
+        Polyqueue(os.environ["POLYQUEUE_URL"], queues=tmp_path / "queues.yaml")
+
+
 def test_parameters_come_from_the_settings_and_the_marker_and_the_template_is_reported_once(project):
     shutil.copy(TEMPLATE, project.path)
     project.makeini("[pytest]\npolyqueue_queues = template.yaml\npolyqueue_parameters = Stage=shared")

@@ -36,6 +36,9 @@ import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +48,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -108,6 +114,29 @@ class JUnitClientIT {
         Message message = receive().get(0);
         sqs.deleteMessage(delete -> delete.queueUrl(orders).receiptHandle(message.receiptHandle()));
         return message.body();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true"})
+    void aFileLoadsInAnyUnicodeEncoding(Charset charset, boolean marked, @TempDir Path directory) throws IOException {
+        String text = (marked ? "\uFEFF" : "") + "oci: {compartmentId: c, queues: [{displayName: Größe}]}";
+        Path file = Files.writeString(directory.resolve("queues.yaml"), text, charset);
+
+        Polyqueue account = Polyqueue.createAccount(polyqueue.endpoint(), List.of(file), Map.of());
+        try {
+            assertThat(account.queueId("Größe")).startsWith("ocid1.queue");
+        } finally {
+            account.deleteAccount();
+        }
+    }
+
+    @Test
+    void aFileInAnotherEncodingIsRefusedByName(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("queues.yaml"), "# Größe", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> Polyqueue.createAccount(polyqueue.endpoint(), List.of(file), Map.of()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageMatching(".*queues.yaml.*UTF-8.*");
     }
 
     @Test

@@ -4,12 +4,19 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Decodes the text files that users give us. */
 public final class TextFile {
 
     private TextFile() {}
+
+    /** Reads a file and {@linkplain #decode decodes} it. */
+    public static String read(Path file) throws IOException {
+        return decode(Files.readAllBytes(file));
+    }
 
     /**
      * Decodes UTF-8, or the Unicode encoding that a byte order mark names. The mark is not part of the text.
@@ -30,8 +37,11 @@ public final class TextFile {
     /** Its message is a sentence for the file's author. */
     public static final class NotUnicodeException extends IOException {
 
+        /** Completes a sentence that starts with the file's name. */
+        public static final String REASON = "is not valid UTF-8 or UTF-16. If it is in Windows-1252, save it as UTF-8";
+
         NotUnicodeException(IOException cause) {
-            super("The file is not valid UTF-8 or UTF-16. If it is in Windows-1252, save it as UTF-8", cause);
+            super("The file " + REASON, cause);
         }
     }
 }

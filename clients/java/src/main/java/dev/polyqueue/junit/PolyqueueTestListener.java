@@ -166,7 +166,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     private ManagedAccount openQuarkusAccount(TestClass first) {
         List<QueueFile> queueFiles = quarkusQueueFiles(first);
         ManagedAccount account = ManagedAccount.open(quarkusAnnotations(first).get(0), first.type(), Framework.QUARKUS);
-        queueFiles.stream().skip(1).filter(file -> !file.texts().isEmpty()).forEach(account.polyqueue()::declare);
+        queueFiles.stream().skip(1).filter(file -> !file.contents().isEmpty()).forEach(account.polyqueue()::declare);
         return account;
     }
 
@@ -195,7 +195,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
         ManagedAccount account = accounts.get(testClass.type().getClassLoader());
         AccountScope.annotation(testClass.type())
                 .map(annotation -> TestSettings.queueFile(annotation, testClass.type()))
-                .filter(file -> !file.texts().isEmpty())
+                .filter(file -> !file.contents().isEmpty())
                 .ifPresent(Objects.requireNonNull(account).polyqueue()::declare);
     }
 

@@ -4,7 +4,6 @@ import dev.polyqueue.junit.PolyqueueTest.Account;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,10 +77,10 @@ final class TestSettings {
         return QueueFile.read(names, name -> read(name, testClass), parameters);
     }
 
-    private static @Nullable String read(String name, Class<?> testClass) {
+    private static byte @Nullable [] read(String name, Class<?> testClass) {
         try (InputStream resource = testClass.getResourceAsStream("/" + name.replaceFirst("^(classpath:)?/?", ""))) {
             if (resource != null) {
-                return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
+                return resource.readAllBytes();
             }
             return QueueFile.readFile(name.replaceFirst("^classpath:", ""));
         } catch (IOException e) {

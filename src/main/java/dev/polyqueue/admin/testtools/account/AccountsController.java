@@ -19,6 +19,8 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
@@ -29,6 +31,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -118,12 +121,15 @@ class AccountsController {
      * A queue file, a template, or the CDK's manifest.
      *
      * @param name the file's path on the client, for messages and for telling stacks apart. The server never opens it
+     * @param bytes the file's content in Base64. It is UTF-8, or UTF-16 with a byte order mark
+     * @param text the file's content as text, instead of {@code bytes}
      */
     record DeclaredFile(
             @NotNull @Size(max = 1_000, message = "must not be longer than {max} characters")
             String name,
 
-            @NotNull String text) {}
+            @Nullable String bytes,
+            @Nullable String text) {}
 
     /**
      * An account and the credentials that select it. If keys are configured for an API, the key determines the account
@@ -391,7 +397,7 @@ class AccountsController {
             files.add(new Upload.File(Upload.UNNAMED, body.queues));
         }
         if (body.files != null) {
-            body.files.forEach(file -> files.add(new Upload.File(file.name, file.text)));
+            body.files.forEach(file -> files.add(new Upload.File(file.name, text(file))));
         }
         Upload upload = new Upload(files, Objects.requireNonNullElse(body.parameters, Map.of()));
         if (upload.files().stream().map(Upload.File::name).distinct().count()
@@ -399,6 +405,22 @@ class AccountsController {
             throw new InvalidRequestException("Different files must have different names");
         }
         return upload;
+    }
+
+    private static String text(DeclaredFile file) {
+        if (file.bytes == null && file.text != null) {
+            return file.text;
+        }
+        if (file.bytes == null || file.text != null) {
+            throw new InvalidRequestException(file.name + " requires either bytes or text");
+        }
+        try {
+            return TextFile.decode(Base64.getDecoder().decode(file.bytes));
+        } catch (IllegalArgumentException notBase64) {
+            throw new InvalidRequestException("The bytes of " + file.name + " must be in Base64");
+        } catch (NotUnicodeException notUnicode) {
+            throw new InvalidRequestException(file.name + " " + NotUnicodeException.REASON);
+        }
     }
 
     private static ApiRequest wire(HttpServletRequest request) {
