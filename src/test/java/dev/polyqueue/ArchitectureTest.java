@@ -401,6 +401,7 @@ class ArchitectureTest {
                                 "dev.polyqueue.platform.metrics",
                                 "dev.polyqueue.platform.push",
                                 "dev.polyqueue.platform.spelling",
+                                "dev.polyqueue.platform.text",
                                 "dev.polyqueue.platform.yaml..",
                                 "dev.polyqueue.api",
                                 "dev.polyqueue.platform.dispatch",
@@ -417,6 +418,7 @@ class ArchitectureTest {
                     .and(resideOutsideOfPackages(
                             "dev.polyqueue.provisioning..",
                             "dev.polyqueue.engine..",
+                            "dev.polyqueue.platform.text",
                             "dev.polyqueue.platform.yaml..",
                             "dev.polyqueue.platform.log",
                             "dev.polyqueue.platform.settings..",

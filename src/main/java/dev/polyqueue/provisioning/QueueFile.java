@@ -1,17 +1,18 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -71,7 +72,7 @@ public record QueueFile(String name, Path path, boolean optional) {
 
     /** Whether this is an ElasticMQ configuration file rather than YAML. */
     public boolean isElasticMq() {
-        return name.endsWith(ELASTICMQ);
+        return name.toLowerCase(Locale.ROOT).endsWith(ELASTICMQ);
     }
 
     /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the file is missing or a directory */
@@ -111,12 +112,9 @@ public record QueueFile(String name, Path path, boolean optional) {
     private @Nullable Value parse(Problems problems) {
         checkExists();
         try {
-            return new YamlFile(name, problems).read(Files.readString(path, StandardCharsets.UTF_8));
-        } catch (StackOverflowError deep) {
-            problems.add(Location.of(name), "the file is nested too deeply to be read");
-            return null;
-        } catch (CharacterCodingException notUtf8) {
-            problems.add(Location.of(name), "the file is not valid UTF-8");
+            return new YamlFile(name, problems).read(TextFile.read(path));
+        } catch (NotUnicodeException notUnicode) {
+            problems.add(Location.of(name), "the file " + NotUnicodeException.REASON);
             return null;
         } catch (IOException e) {
             throw QueueFileSettings.invalid("lists " + name + ", which cannot be read: "

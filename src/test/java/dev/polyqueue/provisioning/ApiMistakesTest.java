@@ -109,7 +109,7 @@ class ApiMistakesTest {
             displayName: a                                       | 1:17: an OCI queue requires the key "compartmentId"
             displayName: a,\\ncompartmentId: ""                  | 3:16: compartmentId must have 1 to 255 characters, not 0
             displayName: a,\\nvisibilityInSeconds: 0             | 3:22: visibilityInSeconds must be from 1 to 43200, not 0
-            displayName: a,\\nvisibilityInSeconds: "30"          | 3:22: visibilityInSeconds must be an integer
+            displayName: a,\\nvisibilityInSeconds: "30s"         | 3:22: visibilityInSeconds must be an integer
             displayName: a,\\nretentionInSeconds: 9              | 3:21: retentionInSeconds must be from 10 to 604800, not 9
             displayName: a,\\nretention: 9                       | 3:1: unknown key "retention"; did you mean "retentionInSeconds"?
             displayName: a,\\nfreeformTags: {a: 1}               | 3:15: a must be a string

@@ -166,7 +166,7 @@ class SchemaTest {
                 "lambda: {functions: [{name: f, endpoint: 'http://h', triggers: [{}]}]}",
                 "lambda: {functions: [{name: f, endpoint: 'http://h', triggers: [{queue: q, Enabled: maybe}]}]}",
                 "oci: {compartmentId: c, queues: [{}]}",
-                "oci: {compartmentId: c, queues: [{displayName: a, visibilityInSeconds: '1'}]}",
+                "oci: {compartmentId: c, queues: [{displayName: a, visibilityInSeconds: soon}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, freeformTags: {a: 1}}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, capabilities: [{type: NONE}]}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, capabilities: [{}]}]}",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,14 +52,15 @@ class YamlMistakesTest {
         assertThat(QueueFileFixture.mistakes(deep))
                 .singleElement()
                 .asString()
-                .startsWith(name + ": the file is nested too deeply");
+                .startsWith(name + ":")
+                .contains(": the file is nested too deeply");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sqs: [a                       | q.yaml:1:8: not valid YAML: while parsing a flow sequence, expected ',' or ']'
-            sqs:\\n\\tqueues:              | q.yaml:2:1: not valid YAML: while scanning for the next token, found character
-            sqs: {}\\n---\\nmns: {}        | q.yaml:2:1: not valid YAML: expected a single document in the stream, but found another
+            sqs:\\n\\tqueues:              | q.yaml:2:1: not valid YAML: a tab is not allowed here; use spaces
+            sqs: {}\\n---\\nmns: {}        | q.yaml:3:1: a second document starts here
             sqs: {}\\nsqs: {}             | q.yaml:2:1: duplicate key "sqs", first used on line 1
             - a                           | q.yaml:1:1: the file must be a mapping, not a list
             hello                         | q.yaml:1:1: the file must be a mapping, not "hello"
@@ -132,7 +134,9 @@ class YamlMistakesTest {
             policy.append(", l%d: &l%1$d [*l%d, *l%2$d, *l%2$d]".formatted(level, level - 1));
         }
         assertThat(QueueFileFixture.mistakes(file("sqs: {queues: [{name: a, Policy: {" + policy + "}}]}")))
-                .containsExactly("q.yaml: the aliases in the file expand to too much data");
+                .singleElement()
+                .asString()
+                .endsWith(": the aliases in the file expand to too much data");
     }
 
     @ParameterizedTest
@@ -141,7 +145,9 @@ class YamlMistakesTest {
         String policy = "a: &a " + value.formatted(sixCharacters.repeat(50_000)) + ", b: [" + "*a,".repeat(30) + "]";
 
         assertThat(QueueFileFixture.mistakes(file("sqs: {queues: [{name: a, Policy: {" + policy + "}}]}")))
-                .containsExactly("q.yaml: the aliases in the file expand to too much data");
+                .singleElement()
+                .asString()
+                .endsWith(": the aliases in the file expand to too much data");
     }
 
     @ParameterizedTest
@@ -206,9 +212,12 @@ class YamlMistakesTest {
     }
 
     @Test
-    void queueFilesThatAreNotInUtf8AreRefused() throws IOException {
-        Path file = Files.write(folder.resolve("q.yaml"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
-        assertThat(QueueFileFixture.mistakes(file)).containsExactly("q.yaml: the file is not valid UTF-8");
+    void queueFilesThatAreNotInUnicodeAreRefused() throws IOException {
+        Path file = Files.writeString(folder.resolve("q.yaml"), "# für alle", StandardCharsets.ISO_8859_1);
+        assertThat(QueueFileFixture.mistakes(file))
+                .singleElement()
+                .asString()
+                .startsWith("q.yaml: the file is not valid UTF-8 or UTF-16");
     }
 
     @Test

@@ -1,9 +1,13 @@
 package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.Value.Entry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 
-/** Prepares declared SQS and SNS attributes for comparison with their earlier versions. */
+/** Prepares the policies that files declare for SQS and SNS. */
 public final class DeclaredPolicies {
 
     private DeclaredPolicies() {}
@@ -13,5 +17,30 @@ public final class DeclaredPolicies {
         return name.endsWith("Policy") && !text.isEmpty() && Json.isValid(text)
                 ? Objects.requireNonNullElse(Json.read(text), text)
                 : text;
+    }
+
+    /** Turns an access policy's account IDs into text. Without quotes they are numbers, which IAM does not accept. */
+    public static Value withAccountsAsText(Value policy) {
+        return withAccountsAsText(policy, false);
+    }
+
+    private static Value withAccountsAsText(Value value, boolean isPrincipal) {
+        if (value instanceof Value.Entries mapping) {
+            List<Entry> entries = new ArrayList<>();
+            for (Entry entry : mapping.entries()) {
+                Value member = withAccountsAsText(entry.value(), entry.key().equals("AWS"));
+                entries.add(new Entry(entry.location(), entry.key(), member));
+            }
+            return new Value.Entries(value.location(), entries);
+        }
+        if (value instanceof Value.Items list) {
+            List<Value> items = new ArrayList<>();
+            for (Value item : list.values()) {
+                items.add(withAccountsAsText(item, isPrincipal));
+            }
+            return new Value.Items(value.location(), items);
+        }
+        String text = Value.text(value);
+        return isPrincipal && AwsSettings.isAccount(text) ? Value.of(value.location(), text) : value;
     }
 }

@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -62,11 +64,13 @@ public final class PasswordFile implements AuthenticationPlugin {
             if (Files.size(file) > MAX_KIB * 1024L) {
                 throw unusable(path, "is larger than " + MAX_KIB + " KiB");
             }
-            String password = Files.readString(file).replaceFirst("[\\r\\n]+\\z", "");
+            String password = TextFile.read(file).replaceFirst("[\\r\\n]+\\z", "");
             if (password.isEmpty()) {
                 throw unusable(path, "is empty");
             }
             return password;
+        } catch (NotUnicodeException notUnicode) {
+            throw unusable(path, NotUnicodeException.REASON);
         } catch (IOException | InvalidPathException e) {
             throw unusable(path, "cannot be read (" + e.getClass().getSimpleName() + ")");
         }

@@ -22,6 +22,7 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
         MutablePropertySources sources = environment.getPropertySources();
         sources.addFirst(new MapPropertySource("spring.datasource", database(binder)));
         sources.addLast(new MapPropertySource("polyqueue.tls", tls(binder)));
+        context.addProtocolResolver(new TextFileProtocol());
     }
 
     /**
@@ -51,11 +52,11 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
         Map<String, Object> aliases = new HashMap<>();
         aliases.put("server.ssl.bundle", BUNDLE);
         aliases.put(bundle + "reload-on-update", true);
-        aliases.put(bundle + "keystore.certificate", "file:" + tls.certificate());
-        aliases.put(bundle + "keystore.private-key", "file:" + tls.key());
+        aliases.put(bundle + "keystore.certificate", TextFileProtocol.PREFIX + tls.certificate());
+        aliases.put(bundle + "keystore.private-key", TextFileProtocol.PREFIX + tls.key());
         aliases.put(bundle + "keystore.verify-keys", true); // ignores a renewal until both files match
         if (tls.clientCa() != null) {
-            aliases.put(bundle + "truststore.certificate", "file:" + tls.clientCa());
+            aliases.put(bundle + "truststore.certificate", TextFileProtocol.PREFIX + tls.clientCa());
             aliases.put("server.ssl.client-auth", "need");
         }
         return aliases;

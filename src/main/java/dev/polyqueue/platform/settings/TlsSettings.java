@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.settings;
 
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.io.IOException;
@@ -74,10 +76,13 @@ public record TlsSettings(
 
     private static <T> T read(String name, String file, Function<PemContent, @Nullable T> part) {
         try {
-            T content = part.apply(PemContent.load(Path.of(file)));
+            T content = part.apply(PemContent.of(TextFile.read(Path.of(file))));
             if (content != null) {
                 return content;
             }
+        } catch (NotUnicodeException notUnicode) {
+            throw new InvalidSettingException(
+                    PREFIX + name + " is " + file + ", which " + NotUnicodeException.REASON, notUnicode);
         } catch (AccessDeniedException denied) {
             throw new InvalidSettingException(
                     PREFIX + name + " is " + file + ", which this server does not have permission to read", denied);

@@ -1,6 +1,8 @@
 package dev.polyqueue.platform.yaml;
 
 import java.util.Comparator;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /**
  * A position in a file.
@@ -18,6 +20,11 @@ public record Location(String file, int line, int column) implements Comparable<
     /** The location that stands for a whole file. */
     public static Location of(String file) {
         return new Location(file, 0, 0);
+    }
+
+    static Location of(String file, Optional<Mark> mark) {
+        return mark.map(found -> new Location(file, found.getLine() + 1, found.getColumn() + 1))
+                .orElseGet(() -> of(file));
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class Problems {
 
     /** @param text what is wrong and how to fix it, without a full stop */
     public void add(Location location, String text) {
-        found.add(new Problem(location, shorten(text)));
+        found.add(new Problem(location, shorten(Lookalikes.showSpaces(shorten(text)))));
         if (found.size() > MAX_LISTED + 1) {
             found.pollLast();
         }

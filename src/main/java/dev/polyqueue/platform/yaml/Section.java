@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,10 +110,16 @@ public final class Section {
 
     /** Like {@link #text}, but a mapping is written as JSON. */
     public @Nullable String textOrJson(String key) {
+        return textOrJson(key, UnaryOperator.identity());
+    }
+
+    /** @param adjust changes a mapping before it is written */
+    public @Nullable String textOrJson(String key, UnaryOperator<Value> adjust) {
         if (!(value(key) instanceof Entries mapping)) {
             return text(key);
         }
-        String json = JsonSize.writeAtMost(YamlFile.MAX_REQUEST_CHARS, mapping.plain());
+        String json = JsonSize.writeAtMost(
+                YamlFile.MAX_REQUEST_CHARS, adjust.apply(mapping).plain());
         if (json == null) {
             problems.add(mapping.location(), key + " is too large or nested too deeply");
         }

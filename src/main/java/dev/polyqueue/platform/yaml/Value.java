@@ -87,6 +87,8 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
     /** The type of a scalar. */
     enum Type {
         TEXT,
+        /** Text that another version of YAML may read differently, such as {@code yes}. */
+        UNQUOTED_TEXT,
         INTEGER,
         DECIMAL,
         FLAG,
@@ -117,7 +119,7 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
         @Override
         public @Nullable Object plain() {
             return switch (type) {
-                case TEXT -> text;
+                case TEXT, UNQUOTED_TEXT -> text;
                 case INTEGER -> integer();
                 case DECIMAL -> decimal();
                 case FLAG -> Boolean.valueOf(text);

@@ -8,20 +8,14 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.composer.Composer;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -41,11 +35,7 @@ public final class YamlFile {
             Tag.BOOL, Type.FLAG,
             Tag.NULL, Type.NOTHING);
 
-    /**
-     * The maximum number of characters that aliases may expand to, as JSON. Nested aliases could otherwise fill the
-     * heap from a few lines.
-     */
-    private static final long MAX_REPEATED = 8_000_000;
+    private static final int MAX_CHARS = 3 << 20;
 
     /** The longest file that a request may have. */
     public static final int MAX_REQUEST_CHARS = 1 << 20;
@@ -53,41 +43,33 @@ public final class YamlFile {
     /** Enough parser events for thousands of queues. A key or scalar is one event, and a list or mapping two. */
     private static final int MAX_REQUEST_EVENTS = 50_000;
 
-    private static final int MAX_REQUEST_DEPTH = 500;
-
     /** The parser's buffers take up to twelve bytes for a character. */
     private static final int CHARS_PER_NODE = TreeBudget.NODE_BYTES / 12;
 
     /** The parser's node, its positions in the text, our value, and what is declared or reported for it. */
     private static final int NODES_PER_EVENT = 4;
 
-    /** The size charged for each value on top of its text, because even an empty list takes memory. */
-    private static final int VALUE_SIZE = 100;
-
     /** Longer numbers are read as text, because the time to parse them grows with the square of their length. */
     private static final int MAX_NUMBER_LENGTH = 1_000;
+
+    /** As a number, an account ID or a postal code would lose its zeros. */
+    private static final Pattern LEADING_ZERO = Pattern.compile("0[0-9]+");
 
     private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*+\\{\\s*+\"");
 
     /** The parser copies such a directive's prefix, however long, into each tag that uses it. */
     private static final Pattern TAG_DIRECTIVE = Pattern.compile("(?m)^\\uFEFF*+%TAG\\s");
 
-    /** @param size the size in characters, with aliases expanded */
-    private record Converted(Value value, long size) {}
-
     private final String name;
     private final Problems problems;
     private final boolean secret;
 
     /** The converted values by YAML node, for aliases to reuse. */
-    private final Map<Node, Converted> converted = new IdentityHashMap<>();
-
-    /** The total size of the values converted so far. {@code repeated} is the part that comes from aliases. */
-    private long size;
-
-    private long repeated;
+    private final Map<Node, Value> converted = new IdentityHashMap<>();
 
     /** What a request's files have used so far. */
+    private long repeated;
+
     private long requestChars;
 
     private int requestEvents;
@@ -126,7 +108,6 @@ public final class YamlFile {
      */
     public @Nullable Value readFromRequest(String text) {
         String subject = requestChars == 0 ? "the file" : "the file, together with those before it,";
-        long repeatedBefore = repeated;
         requestChars += text.length();
         if (requestChars > MAX_REQUEST_CHARS) {
             problems.add(Location.of(name), subject + " must not be longer than " + MAX_REQUEST_CHARS + " characters");
@@ -137,64 +118,95 @@ public final class YamlFile {
         }
         TreeBudget.reserve(text.length() / CHARS_PER_NODE);
         int events = 0;
-        int depth = 0;
+        BoundedParser parser = parser(text);
         try {
-            for (Event event : new Parse(LoadSettings.builder().build()).parseString(withoutTabs(text))) {
-                depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            for (; parser.hasNext(); parser.next()) {
                 events++;
-                if (++requestEvents > MAX_REQUEST_EVENTS || depth > MAX_REQUEST_DEPTH) {
-                    problems.add(
-                            Location.of(name),
-                            depth > MAX_REQUEST_DEPTH
-                                    ? "the file is nested too deeply to be read"
-                                    : subject + " has too many values");
+                if (++requestEvents > MAX_REQUEST_EVENTS) {
+                    problems.add(Location.of(name), subject + " has too many values");
                     return null;
                 }
             }
-        } catch (YamlEngineException broken) {
-            // read() fails at the same place and reports it
+        } catch (YamlEngineException | NumberFormatException broken) {
+            new SyntaxErrors(name, text, secret, problems).add(broken);
+            return null;
         }
-        TreeBudget.reserve((long) events * NODES_PER_EVENT);
-        Value document = read(text);
-        if (document != null) {
-            TreeBudget.reserve((repeated - repeatedBefore) / VALUE_SIZE * NODES_PER_EVENT); // to follow the aliases
+        TreeBudget.reserve((events + (parser.repeated() - repeated) / BoundedParser.VALUE_SIZE) * NODES_PER_EVENT);
+        return read(text);
+    }
+
+    /** Parses the text's only document. Returns null if there is none, the YAML is invalid, or it exceeds a limit. */
+    public @Nullable Value read(String text) {
+        if (text.codePointCount(0, text.length()) > MAX_CHARS) {
+            problems.add(Location.of(name), "the file must not be longer than " + MAX_CHARS + " characters");
+            return null;
+        }
+        Node root = refusesDirective(text) ? null : compose(text);
+        if (root == null) {
+            return null;
+        }
+        Value document = value(root);
+        // CloudFormation lets the last of two keys win, and takes any character in a value
+        if (document.at("Resources") == null) {
+            duplicates.forEach(problems::add);
+            converted.keySet().forEach(this::checkLookalikes);
+        } else {
+            converted.keySet().stream()
+                    .flatMap(node -> node instanceof MappingNode mapping ? mapping.getValue().stream() : Stream.empty())
+                    .forEach(tuple -> checkLookalikes(tuple.getKeyNode()));
         }
         return document;
     }
 
-    /**
-     * Parses the text's only document. Returns null if there is none, the YAML is invalid, or aliases expand too much.
-     */
-    public @Nullable Value read(String text) {
-        if (refusesDirective(text)) {
+    /** Returns the only document that is not empty, so that a stray {@code ---} does no harm. */
+    private @Nullable Node compose(String text) {
+        BoundedParser parser = parser(text);
+        Composer composer = new Composer(settings(text), parser);
+        Node root = null;
+        try {
+            while (composer.hasNext()) {
+                Node document = composer.next();
+                if (document.getTag().equals(Tag.NULL)) {
+                    continue;
+                }
+                if (root != null) {
+                    problems.add(location(document), "a second document starts here; remove the --- before it");
+                    return null;
+                }
+                root = document;
+            }
+        } catch (YamlEngineException | NumberFormatException broken) { // the latter for an escape such as \UFFFFFFFF
+            new SyntaxErrors(name, text, secret, problems).add(broken);
             return null;
         }
-        LoadSettings settings = LoadSettings.builder()
+        repeated = parser.repeated();
+        return root;
+    }
+
+    private BoundedParser parser(String text) {
+        return new BoundedParser(settings(text), withoutTabs(text), repeated);
+    }
+
+    private static LoadSettings settings(String text) {
+        return LoadSettings.builder()
                 .setSchema(new CoreSchema())
                 .setAllowNonScalarKeys(true)
+                .setCodePointLimit(MAX_CHARS)
+                .setMaxAliasesForCollections(Integer.MAX_VALUE) // BoundedParser limits their size instead
+                .setBufferSize(text.length() + 1) // with a smaller one, a long value takes quadratic time
                 .build();
-        try {
-            Value document = new Composer(settings, new AcyclicParser(settings, withoutTabs(text)))
-                    .getSingleNode()
-                    .map(this::value)
-                    .orElse(null);
-            if (document != null && document.at("Resources") == null) { // CloudFormation lets the last one win
-                duplicates.forEach(problems::add);
-            }
-            if (repeated <= MAX_REPEATED) {
-                return document;
-            }
-            problems.add(Location.of(name), "the aliases in the file expand to too much data");
-        } catch (AcyclicParser.CycleException cycle) {
-            problems.add(location(cycle.getProblemMark()), cycle.getProblem());
-        } catch (MarkedYamlEngineException broken) {
-            Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
-            problems.add(location(mark), "not valid YAML: " + reason(broken));
-        } catch (YamlEngineException broken) {
+    }
+
+    private void checkLookalikes(Node node) {
+        String found = node instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN
+                ? Lookalikes.asSyntaxIn(scalar.getValue())
+                : null;
+        if (found != null) {
             problems.add(
-                    Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
+                    location(node),
+                    "this has " + found + ", which YAML reads as text. Replace it, or put the text in"
+                            + " straight quotation marks to keep it");
         }
-        return null;
     }
 
     /**
@@ -222,80 +234,62 @@ public final class YamlFile {
         return found;
     }
 
-    /** JSON may be indented with tabs, which the parser refuses. It cannot have them inside its strings. */
+    /** JSON may start with a tab, which the parser refuses. It cannot have tabs inside its strings. */
     private static String withoutTabs(String text) {
         return JSON_START.matcher(text).lookingAt() ? text.replace('\t', ' ') : text;
     }
 
-    private String reason(MarkedYamlEngineException broken) {
-        if (secret) {
-            return "put values with special characters in quotation marks, and indent with spaces";
-        }
-        String problem = oneLine(broken.getProblem());
-        return broken.getContext() == null ? problem : oneLine(broken.getContext()) + ", " + problem;
-    }
-
-    private static String oneLine(@Nullable String text) {
-        return String.valueOf(text).replaceAll("\\s+", " ").strip();
-    }
-
     private Value value(Node node) {
-        Converted known = converted.get(node);
-        if (known != null) {
-            return repeat(known);
+        Value value = converted.get(node);
+        if (value == null) {
+            value = withLocalTag(node, convert(node));
+            converted.put(node, value);
         }
-        long before = size;
-        size += VALUE_SIZE;
-        Value value = withLocalTag(node, convert(node));
-        converted.put(node, new Converted(value, size - before));
         return value;
     }
 
     /** Reads an application's own tag as a key, so that {@code !Ref a} becomes <code>{"!Ref": a}</code>. */
-    private Value withLocalTag(Node node, Value value) {
+    private static Value withLocalTag(Node node, Value value) {
         String tag = node.getTag().getValue();
-        if (!tag.startsWith("!")) {
-            return value;
-        }
-        size += JsonSize.of(tag);
-        return Value.of(value.location(), Map.of(tag, value));
-    }
-
-    private Value repeat(Converted anchor) {
-        size += anchor.size;
-        repeated += anchor.size;
-        return anchor.value;
+        boolean isWritten = !node.isResolved(); // the library invents a local tag for ${NAME}
+        return isWritten && tag.startsWith("!") ? Value.of(value.location(), Map.of(tag, value)) : value;
     }
 
     private Value convert(Node node) {
-        Location location = location(node.getStartMark());
         if (node instanceof MappingNode mapping) {
-            return new Value.Entries(location, entries(mapping));
+            return new Value.Entries(location(node), entries(mapping));
         }
         if (node instanceof SequenceNode sequence) {
-            return new Value.Items(
-                    location, sequence.getValue().stream().map(this::value).toList());
+            List<Value> items = new ArrayList<>();
+            for (Node item : sequence.getValue()) { // a stream would take several times the stack
+                items.add(value(item));
+            }
+            return new Value.Items(location(node), items);
         }
         ScalarNode scalar = (ScalarNode) node;
-        Type type = scalar.getValue().length() > MAX_NUMBER_LENGTH
-                ? Type.TEXT
-                : TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
-        size += JsonSize.of(scalar.getValue());
-        return new Value.Scalar(location, scalar.getValue(), type, secret);
+        return new Value.Scalar(location(node), scalar.getValue(), type(scalar), secret);
+    }
+
+    private static Type type(ScalarNode scalar) {
+        String text = scalar.getValue();
+        if (text.length() > MAX_NUMBER_LENGTH
+                || scalar.isResolved() && LEADING_ZERO.matcher(text).matches()) {
+            return Type.TEXT;
+        }
+        Type type = TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
+        boolean isUnquoted = scalar.isResolved() && scalar.getScalarStyle() == ScalarStyle.PLAIN;
+        return type == Type.TEXT && isUnquoted ? Type.UNQUOTED_TEXT : type;
     }
 
     private List<Entry> entries(MappingNode mapping) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            if (repeated > MAX_REPEATED) {
-                break; // the file is refused, and merge keys could repeat many more entries
-            }
-            Location location = location(tuple.getKeyNode().getStartMark());
+            Location location = location(tuple.getKeyNode());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
                 problems.add(location, "a key must be a single value");
                 continue;
             }
-            value(key); // counts the key's size, because a key can be an alias too
+            value(key); // so that it is checked like a value
             Entry entry = new Entry(location, key.getValue(), value(tuple.getValueNode()));
             Entry first = entries.put(entry.key(), entry);
             if (first != null) {
@@ -308,8 +302,7 @@ public final class YamlFile {
         return new ArrayList<>(entries.values());
     }
 
-    private Location location(Optional<Mark> mark) {
-        return mark.map(found -> new Location(name, found.getLine() + 1, found.getColumn() + 1))
-                .orElseGet(() -> Location.of(name));
+    private Location location(Node node) {
+        return Location.of(name, node.getStartMark());
     }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +43,20 @@ public record KeySetting(@Nullable String id, @Nullable String secret) {
         return keys;
     }
 
-    /** @throws InvalidSettingException if the text is blank */
+    /**
+     * Returns a secret without the line break that a YAML block adds.
+     *
+     * @throws InvalidSettingException if the text is blank, or no client could have it
+     */
     public static String checkSecret(String what, String text) {
         if (text.isBlank()) {
             throw new InvalidSettingException(what + " must not be empty");
         }
-        return text;
+        if (text.indexOf('\0') >= 0) {
+            throw new InvalidSettingException(
+                    what + " has a null character. If it is UTF-16 without a byte order mark, save it as UTF-8");
+        }
+        return StringUtils.stripEnd(text, "\r\n");
     }
 
     /** Leaves out the secret. */

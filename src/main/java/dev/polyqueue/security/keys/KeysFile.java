@@ -3,21 +3,21 @@ package dev.polyqueue.security.keys;
 import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.settings.FileVersions;
 import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,9 +134,9 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
 
     private static String text(Path path, String name) {
         try {
-            return Files.readString(path, StandardCharsets.UTF_8);
-        } catch (CharacterCodingException notUtf8) {
-            throw KeysSettings.invalidKeysFile("must be a UTF-8 file, but " + name + " is not");
+            return TextFile.read(path);
+        } catch (NotUnicodeException notUnicode) {
+            throw KeysSettings.invalidKeysFile("is " + name + ", which " + NotUnicodeException.REASON);
         } catch (AccessDeniedException denied) {
             throw KeysSettings.invalidKeysFile("is " + name + ", which this server does not have permission to read");
         } catch (IOException missing) {
@@ -146,8 +146,8 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
     }
 
     /**
-     * Reads a secret file, such as a Docker or Kubernetes secret. Strips the trailing line breaks that editors and
-     * {@code echo} add.
+     * Reads a secret file, such as a Docker or Kubernetes secret. Strips the line breaks that editors add, and the
+     * space that {@code echo secret > file} adds on Windows.
      *
      * @throws InvalidSettingException if the file cannot be read
      */
@@ -155,7 +155,9 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         try {
             Path secret = path.resolveSibling(name);
             files.add(secret);
-            return Files.readString(secret, StandardCharsets.UTF_8).replaceFirst("[\\r\\n]+$", "");
+            return StringUtils.strip(TextFile.read(secret), " \t\r\n\u00a0");
+        } catch (NotUnicodeException notUnicode) {
+            throw new InvalidSettingException(name + " " + NotUnicodeException.REASON, notUnicode);
         } catch (AccessDeniedException denied) {
             throw new InvalidSettingException("permission to read " + name + " denied", denied);
         } catch (IOException | InvalidPathException unreadable) {

@@ -3,6 +3,7 @@ package dev.polyqueue.security.keys;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.YamlFile;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,12 @@ public final class UserDirectory {
     private static @Nullable UserEntry user(Section entry, Problems problems) {
         String name = entry.requiredText(NAME);
         if (name != null && !VALID_NAME.matcher(name).matches()) {
-            problems.add(entry.location(NAME), "name must be at most 128 letters, digits and the characters ._@+-");
+            problems.add(
+                    entry.location(NAME),
+                    Normalizer.isNormalized(name, Normalizer.Form.NFC)
+                            ? "name must be at most 128 letters, digits and the characters ._@+-"
+                            : "name has an accent that is a separate character; type the name again, or convert"
+                                    + " it to Unicode NFC");
         }
         String hash = entry.requiredText(PASSWORD_HASH);
         if (hash != null && !BCRYPT.matcher(hash).matches()) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -459,6 +460,24 @@ class TemplatesIT {
     private Reply declareFiles(List<Map<String, String>> files) {
         return tools.request(
                 "PUT", "accounts/" + tools.number, JsonMapper.shared().writeValueAsString(Map.of("files", files)));
+    }
+
+    @Test
+    void aFileMayBeSentAsItsBytes() {
+        String text = "sqs: {queues: [{name: saved, VisibilityTimeout: 45}]} # für alle";
+        String utf16 = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_16));
+        String latin = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.ISO_8859_1));
+
+        ok(declareFiles(List.of(Map.of("name", "q.yaml", "bytes", utf16))));
+
+        assertThat(visibilityTimeout("saved")).isEqualTo("45");
+        Map.of(
+                        Map.of("name", "q.yaml", "bytes", latin), "q.yaml is not valid UTF-8",
+                        Map.of("name", "q.yaml", "bytes", text), "must be in Base64",
+                        Map.of("name", "q.yaml", "bytes", utf16, "text", text), "requires either bytes or text",
+                        Map.of("name", "q.yaml"), "requires either bytes or text")
+                .forEach((file, message) ->
+                        assertThat(declareFiles(List.of(file)).toString()).contains("status=400", message));
     }
 
     private static Map<String, String> file(String name, String text) {

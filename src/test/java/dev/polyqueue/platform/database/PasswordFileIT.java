@@ -8,6 +8,7 @@ import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -23,7 +24,7 @@ class PasswordFileIT {
     @Test
     void eachConnectionReadsTheFileAgain() throws IOException, SQLException {
         TestDatabase target = TestPostgres.newDatabase();
-        Path file = Files.writeString(directory.resolve("password"), target.password() + "\r\n");
+        Path file = Files.writeString(directory.resolve("password"), "\uFEFF" + target.password() + "\r\n");
         Database coordinator = new Database(target.url(), target.user(), null).withPasswordFile(file.toString());
         Database node = coordinator.at(
                 URI.create(target.url().substring("jdbc:".length())).getAuthority());
@@ -34,7 +35,7 @@ class PasswordFileIT {
                 .hasMessage("The file " + file + " in POLYQUEUE_DATABASE_PASSWORD_FILE does not exist")
                 .satisfies(failure -> assertThat(Outage.of(failure)).isEqualTo(Outage.PASSWORD_REFUSED));
 
-        Files.writeString(file, target.password());
+        Files.writeString(file, target.password(), StandardCharsets.UTF_16);
         node.connect().close();
     }
 
@@ -44,7 +45,7 @@ class PasswordFileIT {
         assertRefused(directory, "is not a regular file");
         assertRefused(Files.writeString(directory.resolve("empty"), "\n"), "is empty");
         assertRefused(Files.write(directory.resolve("large"), new byte[65_537]), "is larger than 64 KiB");
-        assertRefused(Files.write(directory.resolve("binary"), new byte[] {-1}), "cannot be read");
+        assertRefused(Files.write(directory.resolve("binary"), new byte[] {-1}), "is not valid UTF-8");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.net.http.HttpClient.Version;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -24,6 +25,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -62,6 +64,9 @@ class TlsIT {
     static void start() throws Exception {
         certificate = TestCertificate.create(directory, "RSA");
         certificate.write(certificateFile(), keyFile());
+        for (Path file : List.of(certificateFile(), keyFile())) { // as Windows PowerShell saves them
+            Files.writeString(file, "\uFEFF" + Files.readString(file), StandardCharsets.UTF_16LE);
+        }
         additionalPort = ServerProcess.freePort();
         server = TestServer.start(
                 "polyqueue.tls.certificate=" + certificateFile(),

@@ -11,6 +11,7 @@ import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,6 +120,8 @@ class KeysFileIT {
                 "users: [{name: a, passwordHash: hush, role: viewer}]|:1:33: passwordHash must be a bcrypt hash",
                 "users: [{name: a, password: hush, role: viewer}]|:1:19: unknown key \"password\"; did you mean \"passwordHash\"?",
                 "users: [{name: a, role: hush}]|:1:25: role must be viewer or operator",
+                "sqs: [{id: A, secret: \u201chush\u201d}]|:1:23: this has a curly quotation mark",
+                "users: [{name: Zoe\u0308}]|:1:16: name has an accent that is a separate character",
                 "users: [{name: a b}]|:1:16: name must be at most 128 letters",
                 "users: [{name: a}]|:1:9: a user requires the key \"role\"",
             })
@@ -128,6 +131,28 @@ class KeysFileIT {
                 .hasMessageStartingWith("polyqueue.keys-file: ")
                 .hasMessageContaining("keys.yaml" + message)
                 .hasMessageNotContaining("hush");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void theFilesMayBeSavedAsWindowsDoes(String encoding) throws IOException {
+        Charset charset = Charset.forName(encoding);
+        Files.writeString(directory.resolve("secret"), "\uFEFFZoë's secret \r\n", charset);
+        String text = "\uFEFFmns:\r\n- {id: A, secretFile: secret}\r\n- {id: B, secret: ' b '}\r\n"
+                + "- id: C\r\n  secret: |\r\n    c\r\n";
+        Path saved = Files.writeString(directory.resolve("saved.yaml"), text, charset);
+        start("", "polyqueue.keys-file=" + saved);
+
+        assertThat(keys("mns").find("A").secret()).isEqualTo("Zoë's secret");
+        assertThat(keys("mns").find("B").secret()).isEqualTo(" b ");
+        assertThat(keys("mns").find("C").secret()).isEqualTo("c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Zoë, windows-1252, secret is not valid UTF-8", "hush, UTF-16LE, UTF-16 without a byte order mark"})
+    void aSecretInAnUnknownEncodingIsRefused(String secret, String encoding, String message) throws IOException {
+        Files.writeString(directory.resolve("secret"), secret, Charset.forName(encoding));
+        assertThatThrownBy(() -> start("sqs: [{id: A, secretFile: secret}]")).hasMessageContaining(message);
     }
 
     @Test

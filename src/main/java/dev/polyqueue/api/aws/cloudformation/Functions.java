@@ -96,7 +96,7 @@ record Functions(Map<String, Resource> byName, PropertyReader properties, OtherS
     private static Value timeout(Resource function) {
         Value timeout = function.exact().resolve(function.property("Timeout"));
         timeout = timeout != null ? timeout : function.exact().resolve(function.global("Timeout"));
-        return timeout != null ? timeout : Value.of(function.location(), DEFAULT_TIMEOUT_SECONDS);
+        return timeout != null ? Yaml11.read(timeout) : Value.of(function.location(), DEFAULT_TIMEOUT_SECONDS);
     }
 
     /** An invalid timeout is reported when the queue file is read. */

@@ -23,6 +23,10 @@ record PropertyReader(Findings findings) {
     /** The properties that are stored, but whose values do not matter. */
     private static final Set<String> GUESSED = Set.of("KmsMasterKeyId", "SubscriptionRoleArn", "DisplayName");
 
+    /** The properties with the user's own texts, in which {@code no} stays as it is written. */
+    private static final Set<String> FREE_TEXT =
+            Set.of("DisplayName", "KmsMasterKeyId", "FilterPolicy", "FilterCriteria");
+
     /** Resolves the properties that have the same name in a queue file, and reports the unknown ones. */
     Map<String, Object> copy(Template template, @Nullable Value properties, String what, List<String> valid) {
         Map<String, Object> copied = new LinkedHashMap<>();
@@ -42,7 +46,9 @@ record PropertyReader(Findings findings) {
             Resolver resolver = template.resolver(GUESSED.contains(key) ? Mode.GUESSES : Mode.EXACT);
             Value value = NOT_COPIED.contains(key)
                     ? null
-                    : findings.report(() -> resolver.resolve(written)).orElse(null);
+                    : findings.report(() -> resolver.resolve(written))
+                            .map(resolved -> FREE_TEXT.contains(key) ? resolved : Yaml11.read(resolved))
+                            .orElse(null);
             if (valid.contains(key)) {
                 copied.compute(key, (same, absent) -> Value.isNothing(value) ? null : value);
             } else if (NOT_COPIED.contains(key) || !isEmpty(value)) {

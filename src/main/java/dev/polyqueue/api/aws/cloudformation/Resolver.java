@@ -228,14 +228,18 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
             case "Fn::Or" -> arguments(function, argumentOf(value), 2).stream().anyMatch(this::test);
             case "Fn::Equals" -> {
                 List<Value> sides = arguments(function, argumentOf(value), 2);
-                yield comparable(sides.get(0)).equals(comparable(sides.get(1)));
+                Value left = evaluate(sides.get(0));
+                Value right = evaluate(sides.get(1));
+                yield comparable(left).equals(comparable(right))
+                        || left != null
+                                && right != null
+                                && comparable(Yaml11.read(left)).equals(comparable(Yaml11.read(right)));
             }
             default -> Boolean.parseBoolean(text(value));
         };
     }
 
-    private Object comparable(Value value) {
-        Value result = evaluate(value);
+    private Object comparable(@Nullable Value result) {
         return result instanceof Items list
                 ? list.values().stream().map(this::text).toList()
                 : optionalText(result);
@@ -372,7 +376,13 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         } else {
             value = fallback instanceof Scalar && !Value.isNothing(fallback) ? text(fallback) : "";
         }
-        return type.contains("List") ? split(value.strip(), " ?, ?", at) : Value.of(at, value);
+        if (type.contains("List")) {
+            return split(value.strip(), " ?, ?", at);
+        }
+        boolean isUnquotedDefault = fallback instanceof Scalar written
+                && written.type() == Value.Type.UNQUOTED_TEXT
+                && written.text().equals(value);
+        return new Scalar(at, value, isUnquotedDefault ? Value.Type.UNQUOTED_TEXT : Value.Type.TEXT);
     }
 
     private void checkAllowed(String name, String value, @Nullable Value allowedValues, String type, Location at) {

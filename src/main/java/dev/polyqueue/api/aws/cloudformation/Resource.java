@@ -128,7 +128,7 @@ record Resource(Template template, String id, String type, Location location, Va
         if (!name.isEmpty()) {
             return name;
         }
-        String suffix = Boolean.parseBoolean(exact().optionalText(property(fifoProperty))) ? ".fifo" : "";
+        String suffix = Yaml11.isTrue(exact().evaluate(property(fifoProperty))) ? ".fifo" : "";
         String unique = uniqueId();
         int excess = unique.length() + suffix.length() - maxLength;
         int hash = unique.length() - Template.HASH_LENGTH;

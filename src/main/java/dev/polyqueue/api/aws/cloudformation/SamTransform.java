@@ -65,7 +65,7 @@ final class SamTransform {
         Object topic = Objects.requireNonNullElse(properties.remove("Topic"), "");
         Value viaQueue = (Value) properties.remove("SqsSubscription");
         Object endpoint = arnOf(parent.id());
-        boolean hasQueue = viaQueue instanceof Value.Entries || Boolean.parseBoolean(Value.text(viaQueue));
+        boolean hasQueue = viaQueue instanceof Value.Entries || Yaml11.isTrue(viaQueue);
         if (hasQueue) {
             Map<String, Object> options = new LinkedHashMap<>(Value.members(viaQueue));
             if (!(viaQueue instanceof Value.Entries)) {

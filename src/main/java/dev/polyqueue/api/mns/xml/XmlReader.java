@@ -3,20 +3,18 @@ package dev.polyqueue.api.mns.xml;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.platform.http.TreeBudget;
+import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.io.input.XmlStreamReader;
 import org.springframework.util.StringUtils;
 
 /**
@@ -41,9 +39,6 @@ public final class XmlReader {
 
     private static final Pattern ATTRIBUTE = Pattern.compile("=\\s*+[\"']");
 
-    private static final Pattern DECLARED_ENCODING =
-            Pattern.compile("<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)[\"']");
-    private static final int MAX_DECLARATION_LENGTH = 200;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private static final XMLInputFactory FACTORY = factory();
@@ -105,33 +100,22 @@ public final class XmlReader {
     }
 
     /**
-     * Decodes a document as UTF-8 unless it declares another encoding. Java's parser could do this too, but prints
-     * decoding errors to standard error.
+     * Decodes a document in the encoding that it declares. Java's parser prints decoding errors to standard error, and
+     * the library's reader hides them, so the library only finds the encoding.
      */
     private static String decode(byte[] document) {
-        try {
-            String text = charset(document)
+        try (XmlStreamReader detector = XmlStreamReader.builder()
+                .setByteArray(document)
+                .setLenient(false)
+                .get()) {
+            String text = Charset.forName(detector.getEncoding())
                     .newDecoder()
                     .decode(ByteBuffer.wrap(document))
                     .toString();
             return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        } catch (CharacterCodingException | UnsupportedCharsetException notText) {
+        } catch (IOException notText) {
             throw MnsErrors.malformedXml();
         }
-    }
-
-    private static Charset charset(byte[] document) {
-        if (document.length < 2 || document[0] == '<' && document[1] != '?') {
-            return StandardCharsets.UTF_8;
-        }
-        int mark = (document[0] & 0xFF) << Byte.SIZE | document[1] & 0xFF;
-        if (mark == 0xFEFF || mark == 0xFFFE) {
-            return StandardCharsets.UTF_16;
-        }
-        String head =
-                new String(document, 0, Math.min(document.length, MAX_DECLARATION_LENGTH), StandardCharsets.ISO_8859_1);
-        Matcher declared = DECLARED_ENCODING.matcher(head);
-        return declared.lookingAt() ? Charset.forName(declared.group(1)) : StandardCharsets.UTF_8;
     }
 
     /** Reads the content of an element up to its end tag, or that of the document. */

@@ -1,11 +1,12 @@
 package dev.polyqueue.api.oci.auth;
 
 import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.platform.text.TextFile;
+import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import dev.polyqueue.security.keys.Key;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -80,7 +81,9 @@ public final class SigningKeys {
 
     private static String content(String name, String path) {
         try {
-            return Files.readString(Path.of(path));
+            return TextFile.read(Path.of(path));
+        } catch (NotUnicodeException notUnicode) {
+            throw new InvalidSettingException(name + " is " + path + ", which " + NotUnicodeException.REASON, notUnicode);
         } catch (IOException | InvalidPathException notReadable) {
             throw new InvalidSettingException(
                     name + " is neither a key in PEM format nor a readable file: " + path, notReadable);

@@ -19,11 +19,13 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DeclaredValues;
+import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -49,6 +51,11 @@ final class QueueReader {
             Stream.concat(ATTRIBUTES.stream(), Stream.of(CONSUMER_GROUPS)).toList();
     private static final List<String> CAPABILITY_KEYS = DetailsReader.fieldNames(CapabilityDetails.class);
     private static final List<String> CONSUMER_GROUP_KEYS = DetailsReader.fieldNames(UpdateConsumerGroupDetails.class);
+
+    private static final Set<String> NUMBERS = Stream.concat(
+                    keysOf(Integer.class), FIFO_KEYS.stream().filter(key -> !key.equals(FifoQueueConfig.CONTENT_BASED)))
+            .collect(Collectors.toSet());
+    private static final Set<String> FLAGS = keysOf(Boolean.class).collect(Collectors.toSet());
 
     private final DetailsReader reader;
     private final String region;
@@ -222,10 +229,35 @@ final class QueueReader {
         for (String key : keys) {
             Value value = section.value(key);
             if (value != null) {
-                fields.put(key, Objects.requireNonNullElse(value.plain(), ""));
+                fields.put(key, Objects.requireNonNullElse(field(key, value), ""));
             }
         }
         return fields;
+    }
+
+    /** As for the other APIs, a number or a flag may be in quotes, although a request must not have them. */
+    private static @Nullable Object field(String key, Value value) {
+        if (key.equals(ResourceAttributes.CAPABILITIES) && value instanceof Value.Items list) {
+            return list.values().stream().map(QueueReader::capability).toList();
+        }
+        String text = Value.text(value);
+        if (NUMBERS.contains(key) && text.matches("-?[0-9]{1,18}")) {
+            return Long.valueOf(text);
+        }
+        return FLAGS.contains(key) && text.matches("(?i)true|false") ? Boolean.valueOf(text) : value.plain();
+    }
+
+    private static @Nullable Object capability(Value value) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        Value.members(value).forEach((key, member) -> fields.put(key, field(key, member)));
+        return fields.isEmpty() ? value.plain() : fields;
+    }
+
+    private static Stream<String> keysOf(Class<?> type) {
+        return Stream.<Class<?>>of(CreateQueueDetails.class, CapabilityDetails.class, UpdateConsumerGroupDetails.class)
+                .flatMap(details -> Stream.of(details.getRecordComponents()))
+                .filter(component -> component.getType() == type)
+                .map(RecordComponent::getName);
     }
 
     /**

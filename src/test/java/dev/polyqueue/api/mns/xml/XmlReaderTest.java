@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class XmlReaderTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "utf-8", "UTF-16", "ISO-8859-1", "GBK"})
+    @ValueSource(strings = {"UTF-8", "utf-8", "UTF-16", "UTF-16LE", "ISO-8859-1", "GBK"})
     void xmlIsReadInItsDeclaredEncoding(String encoding) {
         String text = encoding.equals("GBK") ? "\u7ea2" : "\u00e4";
         String document = "<?xml version='1.0' encoding='" + encoding + "'?><a><b>" + text + "</b></a>";
@@ -46,6 +46,7 @@ class XmlReaderTest {
                 "\u00ff\u00fe\u00fd",
                 "\u00c3<a/>",
                 "<?xml version='1.0' encoding='US-ASCII'?><a>\u00e4</a>",
+                "<?xml version='1.0' encoding='GBK'?><a>\u00ff\u00ff</a>",
                 "<?xml version='1.0' encoding='nope'?><a/>"
             })
     void wronglyEncodedXmlIsRefusedWithoutPrintingAnything(String bytes) {

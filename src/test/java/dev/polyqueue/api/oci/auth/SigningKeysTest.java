@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.api.oci.auth.SigningKeys.Setting;
 import dev.polyqueue.security.keys.Key;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -62,6 +63,15 @@ class SigningKeysTest {
         Path file = Files.writeString(directory.resolve("public.pem"), PEM);
 
         assertThat(read(file.toString())).isEqualTo(KEYS.getPublic());
+    }
+
+    @Test
+    void aKeyFileMayBeInUtf16ButNotInACodePage() throws IOException {
+        Path file = Files.writeString(directory.resolve("public.pem"), PEM, StandardCharsets.UTF_16);
+        assertThat(read(file.toString())).isEqualTo(KEYS.getPublic());
+
+        Files.writeString(file, "Zoë\n" + PEM, StandardCharsets.ISO_8859_1);
+        refused(file.toString(), "which is not valid UTF-8");
     }
 
     @Test

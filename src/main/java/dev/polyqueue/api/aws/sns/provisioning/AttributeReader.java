@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import dev.polyqueue.api.aws.DeclaredPolicies;
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
@@ -19,7 +20,9 @@ record AttributeReader(Section section, Placement placement, Problems problems) 
      */
     @Nullable
     String text(String name) {
-        String text = name.endsWith("Policy") ? section.textOrJson(name) : section.text(name);
+        String text = name.equals(TopicAttributes.POLICY)
+                ? section.textOrJson(name, DeclaredPolicies::withAccountsAsText)
+                : name.endsWith("Policy") ? section.textOrJson(name) : section.text(name);
         boolean hasArns = name.equals(TopicAttributes.POLICY) || name.equals(SubscriptionAttributes.REDRIVE_POLICY);
         return text != null && hasArns ? placement.moveArns(text) : text;
     }

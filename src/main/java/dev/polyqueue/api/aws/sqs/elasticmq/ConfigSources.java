@@ -3,7 +3,6 @@ package dev.polyqueue.api.aws.sqs.elasticmq;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.provisioning.QueueFile;
 import java.io.File;
@@ -72,13 +71,12 @@ final class ConfigSources {
 
     /** Merges the sources as ElasticMQ does. Of several files, the later one wins. */
     Config load() {
-        ConfigParseOptions options = ConfigParseOptions.defaults()
-                .setSyntax(ConfigSyntax.CONF)
-                .setAllowMissing(false)
-                .setClassLoader(new ElasticMqClassPath());
+        ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(new ElasticMqClassPath());
         Config config = defaults();
         for (String file : files) { // absolute, because included files are looked up in its directory
-            config = ConfigFactory.parseFile(new File(file).getAbsoluteFile(), options)
+            config = new ConfigFile(new File(file).getAbsoluteFile(), options, 0)
+                    .parse(options)
+                    .toConfig()
                     .withFallback(config);
         }
         Properties overrides = new Properties();

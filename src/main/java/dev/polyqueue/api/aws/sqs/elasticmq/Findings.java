@@ -58,10 +58,9 @@ final class Findings {
     }
 
     Location location(@Nullable ConfigOrigin origin) {
-        String file = origin == null ? null : origin.filename();
-        return origin == null || file == null || origin.lineNumber() < 1
+        return origin == null || origin.resource() != null || origin.lineNumber() < 1
                 ? Location.of(source)
-                : new Location(file, origin.lineNumber(), 0);
+                : new Location(origin.withLineNumber(-1).description(), origin.lineNumber(), 0);
     }
 
     /** @throws dev.polyqueue.platform.settings.InvalidSettingException if there are errors */

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.DeclaredPolicies;
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.policy.InvalidPolicyException;
@@ -175,7 +176,9 @@ final class QueueReader {
      * the actual account.
      */
     private @Nullable String text(String name) {
-        String text = attribute(name).range().isEmpty() ? section.textOrJson(name) : section.text(name);
+        String text = attribute(name).range().isEmpty()
+                ? section.textOrJson(name, DeclaredPolicies::withAccountsAsText)
+                : section.text(name);
         return text == null ? null : placement.moveArns(text);
     }
 

@@ -174,12 +174,31 @@ class ElasticMqConfigurationTest {
     }
 
     @Test
-    void includesAndSubstitutionsWorkInAnyEncoding() throws IOException {
+    void aFileThatIsNotUnicodeIsNamedEvenIfItIsIncluded() throws IOException {
+        Files.writeString(folder.resolve("more.conf"), "queues.a.tags.owner = Zoë", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> start("include \"more\"")).hasMessageContaining("more.conf is not valid UTF-8");
+    }
+
+    @Test
+    void aMistakeIsReportedInTheFileThatHasIt() throws IOException {
+        Files.createDirectory(folder.resolve("parts"));
+        file("parts/more.conf", "include required(\"last.conf\")");
+        file("parts/last.conf", "\nqueues.a.delay = soon");
+        assertThatThrownBy(() -> start("include \"parts/more.conf\"")).hasMessageContaining("parts/last.conf:2: ");
+        assertThatThrownBy(() -> start("include required(\"none.conf\")")).hasMessageContaining("none.conf");
+        assertThatThrownBy(() -> start("include \"e.conf\"")).hasMessageContaining("cycle");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"more.conf\"", "\"more\"", "required(\"more.conf\")", "file(\"%s/more.conf\")"})
+    void includesAndSubstitutionsWorkInUtf16(String included) throws IOException {
         Files.writeString(
-                folder.resolve("more.conf"),
-                "# für alle\nqueues.included.delay = ${wait}",
-                StandardCharsets.ISO_8859_1);
-        JsonNode queues = start("include \"more.conf\"\nwait = 2m\nqueues.own = ${queues.included}");
+                folder.resolve("more.conf"), "# für alle\nqueues.included.delay = ${wait}", StandardCharsets.UTF_16);
+        String text = "\uFEFFinclude " + included.formatted(folder.toString().replace('\\', '/'))
+                + "\r\ninclude \"absent\"\r\nwait = 2m\r\nqueues.own = ${queues.included}";
+        Path file = Files.writeString(folder.resolve("E.CONF"), text, StandardCharsets.UTF_16LE);
+        environment.setProperty("polyqueue.queues", file.toString());
+        JsonNode queues = start();
         assertThat(queues.findValuesAsString("name")).containsExactlyInAnyOrder("included", "own");
         assertThat(queues.findValuesAsString("DelaySeconds")).containsExactly("120", "120");
     }
