@@ -135,4 +135,14 @@ class WrittenFormsTest {
                 .asString()
                 .endsWith("FifoQueue must be true or false, not \"yes\"");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"café.fifo", "\u201corders.fifo\u201d", "orders.fifo\u00a0"})
+    void aNameWithOtherCharactersIsRefusedForThatReason(String name) {
+        String queue = "{Type: AWS::SQS::Queue, Properties: {FifoQueue: true, QueueName: " + name + "}}";
+        assertThat(QueueFileFixture.mistakes(QueueFileFixture.file(folder, "q.yaml", "Resources: {Q: " + queue + "}")))
+                .singleElement()
+                .asString()
+                .contains("must be ASCII");
+    }
 }

@@ -21,6 +21,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,9 @@ final class QueueReader {
 
     private boolean isValidName(String name) {
         String mistake = null;
-        if (name.endsWith(QueueNames.FIFO_SUFFIX) != (kind == QueueKind.FIFO)) {
+        if (!StandardCharsets.US_ASCII.newEncoder().canEncode(name)) {
+            mistake = "the name \"" + name + "\" must be ASCII, without accents, curly quotes or special spaces";
+        } else if (name.endsWith(QueueNames.FIFO_SUFFIX) != (kind == QueueKind.FIFO)) {
             mistake = kind == QueueKind.FIFO
                     ? "a FIFO queue's name must end with .fifo; change it to " + name + QueueNames.FIFO_SUFFIX
                     : "only a FIFO queue's name can end with .fifo; add FifoQueue: true";
