@@ -174,7 +174,6 @@ class MemoryLimitIT {
     /** A claim reserves the raw size and uploads take the rest, so the escaped responses exceed the budget. */
     @Test
     void nobodyIsDisconnectedWhenUploadsAndResponsesTogetherExceedTheBudget() throws IOException {
-        String largeResponse = largeResponsePath();
         String queueUrl = fill(sqs, "overshoot");
         String body = "{\"QueueUrl\":\"" + Clients.createQueue(sqs, "uploads") + "\",\"MessageBody\":\"%s\"}";
         String upload = RawConnection.request("SendMessage", body.formatted("x".repeat(MIB)));
@@ -192,8 +191,8 @@ class MemoryLimitIT {
         try (InputStream response = consumer.join().body()) {
             assertThat(usedBytes()).isGreaterThan(gauge("limit"));
 
-            // Another slow reader and more slow senders arrive.
-            await().until(beginUnread(largeResponse)::hasResponded);
+            // Another slow reader and more slow senders arrive. Unlike other large reads, metrics are not throttled
+            await().until(begin(rawGet("/actuator/prometheus").repeat(100))::hasResponded);
             for (int i = 0; i < CLIENTS; i++) {
                 senders.add(begin(StringUtils.chop(upload)));
             }
@@ -310,18 +309,17 @@ class MemoryLimitIT {
         assertThat(usedBytes()).isLessThan(gauge("limit") / 2 + MIB);
     }
 
-    /** Nothing throttles these requests, so the oldest clients are disconnected. */
     @Test
     void clientsThatNeverReadALargeResponseDoNoHarm() {
         String largeResponse = largeResponsePath();
         for (int i = 0; i < 80; i++) { // three times the budget, but fewer than the limit for slow clients
             RawConnection client = beginUnread(largeResponse);
             await().pollInterval(Duration.ofMillis(1)).until(client::hasResponded);
-            assertThat(client.status()).isEqualTo(200);
+            assertThat(client.status()).isIn(200, 429);
         }
 
         // Not awaited, because the transfer timeout would also free the memory.
-        assertThat(usedBytes()).isBetween(gauge("limit") / 2, gauge("limit") * 2);
+        assertThat(usedBytes()).isBetween(gauge("limit") / 4, gauge("limit") * 3 / 4);
     }
 
     /** Each event repeats the body, so the list is larger than the heap. The console shows the body only once. */
