@@ -2,7 +2,6 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.io.File;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

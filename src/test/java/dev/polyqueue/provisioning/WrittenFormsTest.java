@@ -31,8 +31,12 @@ class WrittenFormsTest {
 
     private static List<String> declared(Path file) {
         try (GenericApplicationContext context = QueueFileFixture.read(file.toString())) {
-            return context.getBeanFactory().getBean(DeclaredQueues.class).ofServer(AccountMapping.AS_DECLARED)
-                    .declarations().stream()
+            return context
+                    .getBeanFactory()
+                    .getBean(DeclaredQueues.class)
+                    .ofServer(AccountMapping.AS_DECLARED)
+                    .declarations()
+                    .stream()
                     .flatMap(Declarations::objects)
                     .map(object -> object.title() + " " + DeclaredValues.digest(object.values()))
                     .toList();
@@ -54,7 +58,8 @@ class WrittenFormsTest {
         String file = api + ": {" + list + ": [" + POLICY.formatted(action) + "]}";
         assertThat(declared(file.formatted("012345678901, 000000000000, 123456789012", "012345678901")))
                 .isEqualTo(declared(file.formatted("'012345678901', '000000000000', '123456789012'", "'012345678901'")))
-                .isNotEqualTo(declared(file.formatted("'012345678901', '000000000000', '123456789012'", "12345678901")));
+                .isNotEqualTo(
+                        declared(file.formatted("'012345678901', '000000000000', '123456789012'", "12345678901")));
     }
 
     @ParameterizedTest

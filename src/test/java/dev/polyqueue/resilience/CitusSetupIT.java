@@ -1,24 +1,22 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.platform.database.DatabaseCommands;
-import dev.polyqueue.platform.backup.Progress;
-import java.io.PrintWriter;
-import java.io.Writer;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.mock.env.MockEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.platform.backup.Progress;
+import dev.polyqueue.platform.database.DatabaseCommands;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,8 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.mock.env.MockEnvironment;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** The ways in which operators set up a Citus cluster, right and wrong. */

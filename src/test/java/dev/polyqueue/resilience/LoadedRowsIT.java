@@ -47,10 +47,13 @@ class LoadedRowsIT {
                 }))
                 .isBetween(1L, 8L);
 
-        assertThat(loads("Subscription", () -> Stream.generate(() -> Http.sendAsync(read))
-                        .limit(10)
-                        .toList()
-                        .forEach(answer -> assertThat(answer.join().statusCode()).isEqualTo(200))))
+        assertThat(loads(
+                        "Subscription",
+                        () -> Stream.generate(() -> Http.sendAsync(read))
+                                .limit(10)
+                                .toList()
+                                .forEach(answer ->
+                                        assertThat(answer.join().statusCode()).isEqualTo(200))))
                 .as("simultaneous readers of the whole topic share one copy")
                 .isEqualTo(NEIGHBORS);
     }
@@ -102,7 +105,8 @@ class LoadedRowsIT {
 
         try {
             assertThat(loads("WorkRequest", () -> {
-                        assertThat(ids("/queues?compartmentId=deletions" + page)).isEqualTo(queues.subList(0, 2));
+                        assertThat(ids("/queues?compartmentId=deletions" + page))
+                                .isEqualTo(queues.subList(0, 2));
                         assertThat(ids("/queues?displayName=gone11")).containsExactly(queues.get(1));
                         assertThat(ids("/queues?displayName=parent")).containsExactly(queue);
                         assertThat(ids("/consumerGroups?lifecycleState=DELETED&queueId=" + queue + page))

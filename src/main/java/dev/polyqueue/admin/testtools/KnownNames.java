@@ -28,8 +28,7 @@ public final class KnownNames {
             Set<String> known = new TreeSet<>();
             apis.forEach(api -> known.addAll(names.apply(api)));
             throw new InvalidRequestException(otherwise + ". "
-                    + FailureTexts.didYouMean(name, known)
-                            .orElseGet(() -> "Choose from " + String.join(", ", known)));
+                    + FailureTexts.didYouMean(name, known).orElseGet(() -> "Choose from " + String.join(", ", known)));
         }
         return having;
     }

@@ -45,7 +45,9 @@ public final class LockedTopic {
 
     /** Returns the topic with all its subscriptions and the changes so far. Prefer {@link #header}. */
     public Topic topic() {
-        return store.cache().find(new TopicVersion(id, entity.toRow().version())).orElseThrow();
+        return store.cache()
+                .find(new TopicVersion(id, entity.toRow().version()))
+                .orElseThrow();
     }
 
     public Optional<Subscription> subscription(String name) {

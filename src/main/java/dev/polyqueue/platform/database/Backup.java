@@ -119,7 +119,9 @@ final class Backup {
     private void begin(List<Table> tables, boolean citus) throws SQLException {
         boolean hasTransactionTimeout =
                 connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_WITH_TRANSACTION_TIMEOUT;
-        jdbc.sql((citus ? NO_SNAPSHOT : SNAPSHOT) + BEGIN + (hasTransactionTimeout ? "; SET LOCAL transaction_timeout = 0" : ""))
+        jdbc.sql((citus ? NO_SNAPSHOT : SNAPSHOT)
+                        + BEGIN
+                        + (hasTransactionTimeout ? "; SET LOCAL transaction_timeout = 0" : ""))
                 .update();
         for (Table table : tables) {
             jdbc.sql("LOCK TABLE " + catalog.qualified(table.name())

@@ -47,7 +47,8 @@ final class GivenSettings {
             String name = argument.substring(OPTION.length()).split("=", 2)[0];
             refuseUnknown(name, () -> "argument", OPTION);
             if (!isOurs(name) && PREFIXES.stream().noneMatch(name::startsWith) && !SWITCHES.contains(name)) {
-                throw unknown(OPTION + name, "argument", suggestion(NAME + "." + name).map(OPTION::concat));
+                throw unknown(
+                        OPTION + name, "argument", suggestion(NAME + "." + name).map(OPTION::concat));
             }
         }
     }

@@ -24,7 +24,8 @@ final class TextFileProtocol implements ProtocolResolver {
         return new FileSystemResource(location.substring(PREFIX.length())) {
             @Override
             public InputStream getInputStream() throws IOException {
-                return new ByteArrayInputStream(TextFile.read(getFile().toPath()).getBytes(StandardCharsets.UTF_8));
+                return new ByteArrayInputStream(
+                        TextFile.read(getFile().toPath()).getBytes(StandardCharsets.UTF_8));
             }
         };
     }

@@ -30,12 +30,16 @@ record SyntaxErrors(String name, String text, boolean secret, Problems problems)
     }
 
     private void addCharacter(int character) {
-        List<String> lines = text.substring(0, text.indexOf(character) + 1).lines().toList();
+        List<String> lines =
+                text.substring(0, text.indexOf(character) + 1).lines().toList();
         String last = lines.get(lines.size() - 1);
         problems.add(
                 new Location(name, lines.size(), last.codePointCount(0, last.length())),
-                INVALID + "the character U+%04X is not allowed".formatted(character)
-                        + (character == 0 ? ". If the file is UTF-16 without a byte order mark, save it as UTF-8" : ""));
+                INVALID
+                        + "the character U+%04X is not allowed".formatted(character)
+                        + (character == 0
+                                ? ". If the file is UTF-16 without a byte order mark, save it as UTF-8"
+                                : ""));
     }
 
     private String reason(MarkedYamlEngineException broken) {

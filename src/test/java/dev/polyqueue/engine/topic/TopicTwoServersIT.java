@@ -39,8 +39,8 @@ class TopicTwoServersIT {
                 WHERE t.name = ? ORDER BY s.name""", String.class, key.name());
         assertThat(stored).hasSize(WRITERS * ROUNDS * 2 / 3);
         for (TopicFixture server : servers) {
-            await().untilAsserted(() -> assertThat(seenByPublishers(server.topics, key))
-                    .isEqualTo(stored));
+            await().untilAsserted(() ->
+                    assertThat(seenByPublishers(server.topics, key)).isEqualTo(stored));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.polyqueue.platform.database;
 
-import java.net.URI;
 import dev.polyqueue.testing.TestDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -111,7 +111,8 @@ class YamlFileTest {
     @Test
     void whatIsWrittenIsReadBackUnchanged() {
         Map<String, ?> file = Map.of(
-                "\u00a0a", List.of("\u201cb\u201d", "c\u00a0", "007", "${D}", "yes", "~", "<<", "\uFEFFe", "f\u200b", 7L));
+                "\u00a0a",
+                List.of("\u201cb\u201d", "c\u00a0", "007", "${D}", "yes", "~", "<<", "\uFEFFe", "f\u200b", 7L));
         Value read = read(YamlWriter.write(file));
         assertThat(problems.lines()).isEmpty();
         assertThat(read).isNotNull().extracting(Value::plain).isEqualTo(file);

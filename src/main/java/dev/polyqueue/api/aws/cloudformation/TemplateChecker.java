@@ -199,7 +199,8 @@ record TemplateChecker(Findings findings) {
         String key = entry.key();
         if (!valid.contains(key)
                 && !reportIfStray(entry)
-                && (isWrong.test(key) || Spelling.correction(key, valid.stream()).isPresent())) {
+                && (isWrong.test(key)
+                        || Spelling.correction(key, valid.stream()).isPresent())) {
             findings.error(entry.location(), Section.unknownKey(key, what, valid));
         }
     }

@@ -3,7 +3,6 @@ package dev.polyqueue.api.mns.topic;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.api.mns.xml.XmlRoot;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.TopicHeader;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package dev.polyqueue.api.mns.topic;
 
 import dev.polyqueue.api.mns.xml.XmlRoot;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicHeader;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -83,7 +83,8 @@ public final class SigningKeys {
         try {
             return TextFile.read(Path.of(path));
         } catch (NotUnicodeException notUnicode) {
-            throw new InvalidSettingException(name + " is " + path + ", which " + NotUnicodeException.REASON, notUnicode);
+            throw new InvalidSettingException(
+                    name + " is " + path + ", which " + NotUnicodeException.REASON, notUnicode);
         } catch (IOException | InvalidPathException notReadable) {
             throw new InvalidSettingException(
                     name + " is neither a key in PEM format nor a readable file: " + path, notReadable);

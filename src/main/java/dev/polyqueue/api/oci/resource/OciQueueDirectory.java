@@ -193,10 +193,10 @@ public class OciQueueDirectory {
             @Nullable String queueId, ResourceFilter filter, Listing listing, OciCaller caller) {
         String account = caller.account();
         long now = clocks.now(account);
-        Predicate<OciConsumerGroup> wanted = group -> (queueId == null
-                        || queueId.equals(group.queue().id()))
-                && filter.matches(group, now)
-                && caller.rights().allowsQueue(group.queue().displayName());
+        Predicate<OciConsumerGroup> wanted =
+                group -> (queueId == null || queueId.equals(group.queue().id()))
+                        && filter.matches(group, now)
+                        && caller.rights().allowsQueue(group.queue().displayName());
         if (queueId != null && findQueueOrDeleted(account, queueId).isEmpty()) {
             throw OciErrors.notFound("queue " + queueId);
         }

@@ -33,7 +33,6 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Definition;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.push.HttpAddress;
 import java.util.List;
 import java.util.Locale;
