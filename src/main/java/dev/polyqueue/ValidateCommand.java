@@ -17,10 +17,9 @@ final class ValidateCommand {
 
     /** Returns the exit status: 0, 1 after a problem, or 2 for wrong arguments. */
     static int run(List<String> arguments) {
-        List<String> files = CommandContext.files(arguments).stream()
-                .filter(file -> !file.isBlank()) // an unset shell variable must not pass as a valid file
-                .toList();
-        if (files.isEmpty()) {
+        List<String> files = CommandContext.files(arguments);
+        // An unset shell variable must not pass as a valid file
+        if (files.isEmpty() || files.stream().anyMatch(String::isBlank)) {
             System.err.println("Usage: java -jar polyqueue.jar validate <file>... [--<setting>=<value> ...]");
             return 2;
         }

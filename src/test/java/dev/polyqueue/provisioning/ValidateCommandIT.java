@@ -80,6 +80,9 @@ class ValidateCommandIT {
                 .singleElement()
                 .asString()
                 .contains("none.yaml, but there is no such file");
-        assertThat(validate(2, "")).singleElement().asString().startsWith("Usage: ");
+        assertThat(validate(2, file("q.yaml", "sqs: {queues: [{name: a}]}"), ""))
+                .singleElement()
+                .asString()
+                .startsWith("Usage: ");
     }
 }

@@ -29,8 +29,8 @@ class WrittenFormsTest {
         return declared(QueueFileFixture.file(folder, "q.yaml", text));
     }
 
-    private static List<String> declared(Path file) {
-        try (GenericApplicationContext context = QueueFileFixture.read(file.toString())) {
+    private static List<String> declared(Path file, String... settings) {
+        try (GenericApplicationContext context = QueueFileFixture.read(file.toString(), settings)) {
             return context
                     .getBeanFactory()
                     .getBean(DeclaredQueues.class)
@@ -129,6 +129,43 @@ class WrittenFormsTest {
                     Properties: {TopicArn: !Ref T, Protocol: sqs, Endpoint: !GetAtt Q.Arn, FilterPolicy: {a: ['no']}}
                 """;
         assertThat(declared(template.replace("'", ""))).hasSize(3).isEqualTo(declared(template));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {month: [01, 02]}                     | {"month": [1, 2]}
+            {a: [{numeric: [">=", 07]}]}          | {"a": [{"numeric": [">=", 7]}]}
+            {a: [{numeric: [">", -1_0, <, 1_0]}]} | {"a": [{"numeric": [">", -10, "<", 10]}]}
+            {a: [{exists: no}]}                   | {"a": [{"exists": false}]}
+            {exists: [no], numeric: [1_0]}        | {"exists": ["no"], "numeric": ["1_0"]}
+            """)
+    void aTemplatesFilterMeansTheSameAsItsJson(String filter, String json) {
+        String template = """
+                Resources:
+                  Q: {Type: AWS::SQS::Queue}
+                  T: {Type: AWS::SNS::Topic}
+                  S:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: !Ref T, Protocol: sqs, Endpoint: !GetAtt Q.Arn, FilterPolicy: %s}
+                """;
+        assertThat(declared(template.formatted(filter))).hasSize(3).isEqualTo(declared(template.formatted(json)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, yes, Q.fifo", "true, yes, Q.fifo", "no, no, Q", "false, no, Q"})
+    void aSuppliedParameterMeansTheSameAsADefault(String supplied, String sameDefault, String queue) {
+        String template = """
+                Parameters:
+                  Fifo: {Type: String, Default: %s, AllowedValues: [yes, no]}
+                Resources:
+                  Q: {Type: AWS::SQS::Queue, Properties: {FifoQueue: !Ref Fifo}}
+                """;
+        Path file = QueueFileFixture.file(folder, "supplied.yaml", template.formatted("no"));
+        assertThat(declared(file, "polyqueue.aws.template-parameters=Fifo=" + supplied))
+                .isEqualTo(declared(template.formatted(sameDefault)))
+                .singleElement()
+                .asString()
+                .contains("queue " + queue + " ");
     }
 
     @Test

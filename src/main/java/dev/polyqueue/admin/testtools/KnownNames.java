@@ -10,7 +10,6 @@ import java.util.function.Function;
 /** Validates the action and error names in test tool requests. */
 public final class KnownNames {
 
-    /** The largest edit distance at which a name is still suggested. */
     private KnownNames() {}
 
     /**

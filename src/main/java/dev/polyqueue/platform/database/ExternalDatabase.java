@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.transaction.Outage;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -62,6 +63,9 @@ final class ExternalDatabase implements DatabaseSource {
     private static String reason(SQLException e) {
         String message = String.valueOf(e.getMessage());
         String line = message.lines().findFirst().orElse(message);
+        if (e.getCause() instanceof CertificateException) { // a rejected server is an SSLException instead
+            return line + " If the file is PEM, save it as UTF-8 without a byte order mark, not as UTF-16.";
+        }
         return e.getCause() instanceof UnknownHostException unknown
                 ? line + " Unknown host " + unknown.getMessage() + "."
                 : line;

@@ -52,8 +52,8 @@ public final class YamlFile {
     /** Longer numbers are read as text, because the time to parse them grows with the square of their length. */
     private static final int MAX_NUMBER_LENGTH = 1_000;
 
-    /** As a number, an account ID or a postal code would lose its zeros. */
-    private static final Pattern LEADING_ZERO = Pattern.compile("0[0-9]+");
+    /** As a number, an AWS account ID would lose its zeros. */
+    private static final Pattern ACCOUNT_WITH_ZERO = Pattern.compile("0[0-9]{11}");
 
     private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*+\\{\\s*+\"");
 
@@ -273,7 +273,7 @@ public final class YamlFile {
     private static Type type(ScalarNode scalar) {
         String text = scalar.getValue();
         if (text.length() > MAX_NUMBER_LENGTH
-                || scalar.isResolved() && LEADING_ZERO.matcher(text).matches()) {
+                || scalar.isResolved() && ACCOUNT_WITH_ZERO.matcher(text).matches()) {
             return Type.TEXT;
         }
         Type type = TYPES.getOrDefault(scalar.getTag(), Type.TEXT);

@@ -11,12 +11,20 @@ import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -81,7 +89,29 @@ class ExternalDatabaseIT {
         assertThatThrownBy(() -> open(safe, Duration.ofHours(1)))
                 .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("does not support SSL")
+                .hasMessageNotContaining("UTF-16")
                 .hasMessageNotContaining("PASSWORD");
+    }
+
+    @Test
+    void theErrorForAnUnreadableCertificateNamesTheEncoding(@TempDir Path folder) throws Exception {
+        Path root =
+                Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n", StandardCharsets.UTF_16);
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            // The driver reads the file once the server has agreed to TLS
+            new Thread(new FutureTask<>(() -> {
+                        try (Socket client = server.accept()) {
+                            client.getInputStream().readNBytes(8);
+                            client.getOutputStream().write('S');
+                            return client.getInputStream().read();
+                        }
+                    }))
+                    .start();
+            String url = "jdbc:postgresql://127.0.0.1:" + server.getLocalPort() + "/q?sslmode=verify-ca&sslrootcert=";
+
+            assertThatThrownBy(() -> open(new Database(url + root, "u", "p"), Duration.ZERO))
+                    .hasMessageContainingAll(root.toString(), "not as UTF-16");
+        }
     }
 
     @Test

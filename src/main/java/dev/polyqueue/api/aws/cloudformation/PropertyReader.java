@@ -1,8 +1,6 @@
 package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
-import dev.polyqueue.platform.spelling.Spelling;
-import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.LinkedHashMap;
@@ -35,19 +33,12 @@ record PropertyReader(Findings findings) {
             findings.error(mapping.location(), "the properties of " + what + " must be a mapping");
         }
         template.members(mapping).forEach((key, written) -> {
-            if (mayBeNew(key, valid)) {
-                if (!isEmpty(written)) {
-                    findings.warn(
-                            written.location(),
-                            "skipping " + Problems.excerpt(key) + ", which is not a known property of " + what);
-                }
-                return;
-            }
             Resolver resolver = template.resolver(GUESSED.contains(key) ? Mode.GUESSES : Mode.EXACT);
             Value value = NOT_COPIED.contains(key)
                     ? null
                     : findings.report(() -> resolver.resolve(written))
-                            .map(resolved -> FREE_TEXT.contains(key) ? resolved : Yaml11.read(resolved))
+                            .map(resolved ->
+                                    FREE_TEXT.contains(key) ? Yaml11.readOperands(resolved) : Yaml11.read(resolved))
                             .orElse(null);
             if (valid.contains(key)) {
                 copied.compute(key, (same, absent) -> Value.isNothing(value) ? null : value);
@@ -56,13 +47,6 @@ record PropertyReader(Findings findings) {
             }
         });
         return copied;
-    }
-
-    /** A property that changes how a resource works is lost if it is skipped, so any resemblance makes it a mistake. */
-    private static boolean mayBeNew(String key, List<String> valid) {
-        return Schema.mayBeNew(key)
-                && !Schema.isProperty(key)
-                && Spelling.suggestion(key, valid.stream()).isEmpty();
     }
 
     private static boolean isEmpty(@Nullable Value value) {

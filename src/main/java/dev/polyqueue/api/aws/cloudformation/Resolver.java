@@ -361,9 +361,11 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
 
     private Value parameter(String name, Value parameter, Location at) {
         String type = Value.text(parameter.at("Type"));
+        List<Value> allowed = parameter.at("AllowedValues") instanceof Items list ? list.values() : List.of();
         template.spend(
                 at,
                 type.length()
+                        + allowed.size()
                         + (parameter instanceof Entries keys ? keys.entries().size() : 0));
         Value fallback = parameter.at("Default");
         String value = template.supplied(name);
@@ -372,27 +374,32 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         } else if (value == null && fallback == null) {
             value = external(name, "the parameter " + name + ", which has no default,", at);
         } else if (value != null) {
-            checkAllowed(name, value, parameter.at("AllowedValues"), type, at);
+            checkAllowed(name, value, allowed, type, at);
         } else {
             value = fallback instanceof Scalar && !Value.isNothing(fallback) ? text(fallback) : "";
         }
         if (type.contains("List")) {
             return split(value.strip(), " ?, ?", at);
         }
-        boolean isUnquotedDefault = fallback instanceof Scalar written
-                && written.type() == Value.Type.UNQUOTED_TEXT
-                && written.text().equals(value);
-        return new Scalar(at, value, isUnquotedDefault ? Value.Type.UNQUOTED_TEXT : Value.Type.TEXT);
+        boolean isUnquoted = isUnquotedIn(Value.oneOrMore(fallback), value) || isUnquotedIn(allowed, value);
+        return new Scalar(at, value, isUnquoted ? Value.Type.UNQUOTED_TEXT : Value.Type.TEXT);
     }
 
-    private void checkAllowed(String name, String value, @Nullable Value allowedValues, String type, Location at) {
-        if (allowedValues instanceof Items list && !type.contains("List")) {
-            template.spend(at, list.values().size());
-            List<String> allowed = list.values().stream()
-                    .filter(Scalar.class::isInstance)
-                    .map(this::text)
-                    .toList();
-            if (!allowed.contains(value)) {
+    /** A parameter's value means what the template's own spelling of it means, even if it was supplied. */
+    private static boolean isUnquotedIn(List<Value> written, String value) {
+        return written.stream()
+                .anyMatch(each -> each instanceof Scalar scalar
+                        && scalar.type() == Value.Type.UNQUOTED_TEXT
+                        && scalar.text().equals(value));
+    }
+
+    private void checkAllowed(String name, String value, List<Value> allowedValues, String type, Location at) {
+        if (!allowedValues.isEmpty() && !type.contains("List")) {
+            List<Value> scalars =
+                    allowedValues.stream().filter(Scalar.class::isInstance).toList();
+            List<String> allowed = scalars.stream().map(this::text).toList();
+            if (!allowed.contains(value)
+                    && scalars.stream().map(Yaml11::read).map(Value::text).noneMatch(value::equals)) {
                 throw invalid(
                         at,
                         "the parameter " + name + " must be one of " + allowed + ", not " + Problems.excerpt(value));

@@ -56,7 +56,8 @@ final class Schema {
             FunctionName Timeout Environment Architectures CapacityProviderConfig CodeSigningConfigArn Description
             DurableConfig EphemeralStorage FileSystemConfigs FunctionScalingConfig Handler ImageConfig KmsKeyArn Layers
             LoggingConfig MemorySize PackageType PublishToLatestPublished RecursiveLoop ReservedConcurrentExecutions
-            Role Runtime RuntimeManagementConfig SnapStart Tags TenancyConfig VpcConfig""");
+            Role Runtime RuntimeConfig RuntimeManagementConfig SnapStart Tags TenancyConfig VpcConfig
+            AcceleratorConfig""");
     static final List<String> SAM_FUNCTION = join(ANY_FUNCTION, words("""
             Events AssumeRolePolicyDocument AutoPublishAlias AutoPublishAliasAllProperties AutoPublishCodeSha256 CodeUri
             DeadLetterQueue DeploymentPreference EventInvokeConfig FunctionUrlConfig ImageUri InlineCode
@@ -106,12 +107,7 @@ final class Schema {
 
     /** Whether AWS could have given this name to a property since these lists were written. */
     static boolean mayBeNew(String name) {
-        return PROPERTY_NAME.matcher(name).matches() && !MISPLACED.contains(name);
-    }
-
-    /** Whether any of these resources or events has such a property. */
-    static boolean isProperty(String name) {
-        return ALL_PROPERTIES.contains(name);
+        return PROPERTY_NAME.matcher(name).matches() && !MISPLACED.contains(name) && !ALL_PROPERTIES.contains(name);
     }
 
     static List<String> words(String text) {

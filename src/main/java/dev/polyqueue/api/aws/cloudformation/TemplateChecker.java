@@ -46,7 +46,7 @@ record TemplateChecker(Findings findings) {
         if (globals != null) {
             checkKeys(globals, "Globals", List.of("Function"), "Function", Schema.SAM_FUNCTION, key -> false);
             checkProperties(globals.at("Function"), "Globals.Function", Schema.SAM_FUNCTION);
-            checkEnvironment(globals.at("Function", "Environment"));
+            checkEnvironment(globals.at("Function", "Environment"), "Function");
         }
     }
 
@@ -70,7 +70,7 @@ record TemplateChecker(Findings findings) {
         boolean isSam = type.startsWith("AWS::Serverless::"); // SAM ignores unknown attributes
         checkKeys(body, "a resource", Schema.ATTRIBUTES, PROPERTIES, properties, key -> !isSam);
         checkProperties(body.at(PROPERTIES), type, properties);
-        checkEnvironment(body.at(PROPERTIES, "Environment"));
+        checkEnvironment(body.at(PROPERTIES, "Environment"), PROPERTIES);
         if (type.equals(Resource.SAM_FUNCTION)) {
             checkEvents(body.at(PROPERTIES, "Events"));
         } else if (body.at(PROPERTIES, "Tags") instanceof Value.Items tags) {
@@ -132,18 +132,28 @@ record TemplateChecker(Findings findings) {
         }
     }
 
-    private void checkEnvironment(@Nullable Value environment) {
+    /** @param parent the key that a function's properties belong under */
+    private void checkEnvironment(@Nullable Value environment, String parent) {
         checkIsMapping(environment, "Environment");
-        if (environment != null) {
-            Value variables = environment.at(VARIABLES);
-            checkIsMapping(variables, VARIABLES);
-            for (Entry entry : entries(environment)) {
-                if (Spelling.isAlike(entry.key(), VARIABLES)) {
-                    checkKey(entry, "Environment", List.of(VARIABLES), key -> false);
-                } else if (Value.isNothing(variables) || !Schema.mayBeNew(entry.key())) {
-                    reportIndentation(entry, VARIABLES);
-                }
+        for (Entry entry : entries(environment)) {
+            if (entry.key().equals(VARIABLES)) {
+                checkIsMapping(entry.value(), VARIABLES);
+                entries(entry.value()).forEach(variable -> checkVariable(variable, parent));
+            } else if (Spelling.isAlike(entry.key(), VARIABLES)) {
+                checkKey(entry, "Environment", List.of(VARIABLES), key -> true);
+            } else if (!reportIfStray(entry)) {
+                reportIndentation(entry, Schema.SAM_FUNCTION.contains(entry.key()) ? parent : VARIABLES);
             }
+        }
+    }
+
+    /** A variable may have a property's name, but its value cannot be a list or a mapping. */
+    private void checkVariable(Entry variable, String parent) {
+        if (!reportIfStray(variable)
+                && Schema.SAM_FUNCTION.contains(variable.key())
+                && !(variable.value() instanceof Value.Scalar)
+                && !isComputed(variable.value())) {
+            reportIndentation(variable, parent);
         }
     }
 

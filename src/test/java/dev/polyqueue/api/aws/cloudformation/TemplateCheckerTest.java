@@ -102,7 +102,18 @@ class TemplateCheckerTest {
             Type: SQS                 | Typ: SQS                    | did you mean "Type"?
             >>>>>>BatchSize           | >>>>>BatchSize              | 26:11: "BatchSize" must be indented directly under Properties
             Queue: !GetAtt            | queue: !GetAtt              | did you mean "Queue"?
-            Queue: !GetAtt            | EventSourceArn: !GetAtt     | 22:9: Order requires the property "Queue"
+            Queue: !GetAtt            | EventSourceArn: !GetAtt     | 25:13: unknown key "EventSourceArn"
+            Queue: !GetAtt Orders.Arn | Enabled: true               | 22:9: Order requires the property "Queue"
+            FifoQueue: true           | VisibilityTimeoutSeconds: 9 | unknown key "VisibilityTimeoutSeconds"
+            BatchSize: 5              | MaximumConcurrency: 5       | unknown key "MaximumConcurrency"
+            BatchSize: 5              | FilterCriteria:~>>>>>>Filters: [{Pattern: x}] | unknown key "Filters"
+            Timeout: 30               | VisibilityTimeout: 30       | 17:7: unknown key "VisibilityTimeout"
+            Timeout: 30               | BatchSize: 3                | 17:7: unknown key "BatchSize"
+            Events:                   | Events:~>>>>N: {Type: SNS, Properties: {Topic: t, RawMessageDelivery: true}} | unknown key "RawMessageDelivery"
+            TABLE: bills              | TABLE: bills~>>>>STAGE: dev | 21:9: "STAGE" must be indented directly under Variables
+            TABLE: bills              | TABLE: bills~>>>>Timeout: 9 | 21:9: "Timeout" must be indented directly under Properties
+            TABLE: bills              | Events: {A: {Type: SQS}}    | 20:11: "Events" must be indented directly under Properties
+            MemorySize: 256           | Environment: {Variables: {A: b}, Timeout: 9} | "Timeout" must be indented directly under Function
             Globals                   | Global                      | 4:1: unknown key "Global"; did you mean "Globals"?
             >Function:                | >Functions:                 | did you mean "Function"?
             >>MemorySize              | >MemorySize                 | 6:3: "MemorySize" must be indented directly under Function
@@ -146,6 +157,7 @@ class TemplateCheckerTest {
             MemorySize: 256  | TimeoutPolicy: x~>Api: {Name: shop}
             Events:          | Events:~>>>>Later: {Type: Pipe, Properties: {Source: x}}
             Events:          | Events:~>>>>Fn::Transform: {Name: 'AWS::Include'}
+            TABLE: bills     | Timeout: 9~>>>>>Events: !Ref Name~>>>>>Role: {Ref: Name}
             Billing:         | Billing:~>>Notes: x
             Orders:          | Orders:~>>DeletionPolicy: Retain~>>Metadata: {a: b}
             S3::Bucket       | PCS::Queue
@@ -162,16 +174,6 @@ class TemplateCheckerTest {
         assertThat(converted.warnings()).isEmpty();
         assertThat(converted.queueFile().plain())
                 .isEqualTo(convert(VALID).queueFile().plain());
-    }
-
-    @Test
-    void aQueuesUnknownPropertyIsSkippedWithAWarning() {
-        Converted converted = convert(edited("FifoQueue: true", "FifoQueue: true~>>>Compression: !ImportValue how"));
-
-        assertThat(problems.lines()).isEmpty();
-        assertThat(converted.warnings())
-                .containsExactly(
-                        "t.yaml:13:20: skipping Compression, which is not a known property of AWS::SQS::Queue");
     }
 
     @Test
