@@ -36,6 +36,10 @@ final class MigrationTransaction {
             "SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout'";
 
     static final String ON_ALL_NODES = "SET LOCAL citus.propagate_set_commands = local;";
+
+    /** Citus cannot create a function after it has changed a table over several connections to a node. */
+    private static final String ON_CITUS = "SET LOCAL citus.multi_shard_modify_mode = sequential;" + ON_ALL_NODES;
+
     private static final String END = "RESET search_path; RESET ROLE";
     private static final Set<String> IGNORED_CALLS = Set.of("commit", "setAutoCommit");
 
@@ -52,7 +56,7 @@ final class MigrationTransaction {
         DataSource dataSource = new SingleConnectionDataSource(connection, true);
         JdbcClient jdbc = JdbcClient.create(dataSource);
         new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(status -> {
-            jdbc.sql(String.format(Locale.ROOT, BEGIN, timeout.toMillis(), citus ? ON_ALL_NODES : ""))
+            jdbc.sql(String.format(Locale.ROOT, BEGIN, timeout.toMillis(), citus ? ON_CITUS : ""))
                     .update();
             jdbc.sql(NO_TRANSACTION_TIMEOUT).query(row -> {});
             migration.accept(new SingleConnectionDataSource(withoutCommits(connection), true));

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
@@ -65,7 +66,7 @@ final class TopicFixture {
     Topic subscribe(Topic topic, String name, Endpoint endpoint, RetrySchedule retry, @Nullable String tag) {
         Subscription.Draft draft =
                 new Subscription.Draft(name, endpoint, "PLAIN", new Subscription.Definition(retry, tag));
-        topics.subscribe(topic.key(), draft).orElseThrow();
+        assertThat(topics.subscribe(topic.key(), draft)).isPresent();
         return topics.find(topic.key()).orElseThrow();
     }
 

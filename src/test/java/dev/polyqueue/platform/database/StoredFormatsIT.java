@@ -45,9 +45,19 @@ class StoredFormatsIT {
     @MethodSource("dev.polyqueue.platform.database.StoredFormat#all")
     void everythingIsReadBackAndTheSchemaIsThatOfANewDatabase(StoredFormat format) {
         TestDatabase database = TestPostgres.newDatabase();
+
+        assertOpensWhole(format, database, () -> {});
+
+        assertThat(StoredFormat.schemaOf(database))
+                .containsExactlyInAnyOrderElementsOf(
+                        StoredFormat.schemaOf(TestServer.shared().database()));
+    }
+
+    static void assertOpensWhole(StoredFormat format, TestDatabase database, Runnable beforeUpgrade) {
         try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
             int endpointPort = URI.create(endpoint.baseUrl()).getPort();
             format.loadInto(database, endpointPort);
+            beforeUpgrade.run();
 
             try (TestServer server = TestServer.on(database)) {
                 SoftAssertions softly = new SoftAssertions();
@@ -70,9 +80,6 @@ class StoredFormatsIT {
                         .doesNotContainNull();
             }
         }
-        assertThat(StoredFormat.schemaOf(database))
-                .containsExactlyInAnyOrderElementsOf(
-                        StoredFormat.schemaOf(TestServer.shared().database()));
     }
 
     private static void repeat(Call call, TestServer server, SoftAssertions softly) {
