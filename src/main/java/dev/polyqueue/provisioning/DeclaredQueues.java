@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
@@ -205,20 +206,28 @@ public final class DeclaredQueues {
         Problems problems = new Problems();
         Declarations.checkAll(declared, engine, FileChanges.UNRECORDED, problems);
         throwIfAny(problems);
-        apply(declared, new Reconciler(FileChanges.UNRECORDED, log::debug, log::warn));
+        apply(declared, List.of(), new Reconciler(FileChanges.UNRECORDED, log::debug, log::warn));
     }
 
     /**
      * Creates the missing objects without changing existing ones. If an object is declared twice, the later values win.
+     *
+     * @param exempt those of the declarations that may exceed the {@link DefinitionLimit}
      */
-    public void createMissing(List<Declarations> declared) {
-        apply(declared, Reconciler.creatingOnly(log::debug));
+    public void createMissing(List<Declarations> declared, List<Declarations> exempt) {
+        apply(declared, exempt, Reconciler.creatingOnly(log::debug));
     }
 
-    private void apply(List<Declarations> declared, Reconciler reconciler) {
+    private void apply(List<Declarations> declared, List<Declarations> exempt, Reconciler reconciler) {
         EngineServices engine = engine();
         Problems problems = new Problems();
-        declared.forEach(each -> each.apply(engine, reconciler, problems));
+        for (Declarations each : declared) {
+            if (exempt.contains(each)) {
+                beans.getBean(DefinitionLimit.class).exempting(() -> each.apply(engine, reconciler, problems));
+            } else {
+                each.apply(engine, reconciler, problems);
+            }
+        }
         throwIfAny(problems);
     }
 

@@ -2,6 +2,7 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.applied.AppliedFileService;
 import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
@@ -60,9 +61,10 @@ record FileApplier(List<ApiSection> apis, GivenFiles given, Contents contents, E
     private void apply(FileChanges changes) {
         Problems problems = new Problems();
         Reconciler reconciler = new Reconciler(changes, log::info, log::warn);
+        DefinitionLimit limit = engine.beans().getBean(DefinitionLimit.class);
         // One change, because each one makes every server reload all functions
         engine.beans().getBean(FunctionService.class).asOneChange(() -> {
-            contents.declarations().forEach(each -> each.apply(engine, reconciler, problems));
+            limit.exempting(() -> contents.declarations().forEach(each -> each.apply(engine, reconciler, problems)));
             problems.throwIfAny(QueueFiles.SETTING, given.describe());
             // Last, so that a topic whose subscription has moved is never without one
             apis.forEach(api -> api.removeDropped(engine, reconciler));

@@ -4,18 +4,31 @@ import static dev.polyqueue.resilience.RawCalls.MAPPINGS;
 import static dev.polyqueue.resilience.RawCalls.element;
 import static dev.polyqueue.resilience.RawCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.engine.DefinitionLimitException;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
+import dev.polyqueue.engine.transaction.DefinitionSizeRepository;
+import dev.polyqueue.provisioning.DeclaredQueues;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
+import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The limit on stored definitions. {@code MemoryLimitIT} tests the effect on the heap. */
 @UsesExclusiveServer
@@ -105,6 +118,55 @@ class DefinitionLimitIT {
         });
 
         assertThat(storedBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void theOperatorsFilesAreExemptButUploadsAreNot(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("q.yaml"), "sqs: {queues: [{name: declared}]}");
+        DeclaredQueues files = server.bean(DeclaredQueues.class);
+        HttpRequest.Builder find = calls.sqs("GetQueueUrl&QueueName=declared");
+        Runnable delete = () -> ok(calls.sqs("DeleteQueue&QueueUrl=" + element(find, "QueueUrl")));
+        try {
+            aboveTheLimit(() -> {
+                files.applyLeaseFiles(folder, "q.yaml");
+                delete.run();
+                ok(calls.post("/_polyqueue/reset", "{}"));
+                delete.run();
+
+                String upload = "{\"queues\": \"sqs: {queues: [{name: uploaded}]}\"}";
+                refused(
+                        calls.post("/_polyqueue/accounts/default", "").PUT(BodyPublishers.ofString(upload)),
+                        400,
+                        "LimitExceeded");
+                delete.run();
+            });
+        } finally {
+            files.forgetLeaseFiles();
+        }
+    }
+
+    @Test
+    void topicsCanBeLoadedTogetherOnlyIfTheyFitIntoTheLimit() {
+        String topic = element(calls.sns("CreateTopic&Name=loaded"), "TopicArn");
+        ok(calls.sns("Subscribe&Protocol=sms&Endpoint=1&TopicArn=" + topic + "&Attributes.entry.1.key=FilterPolicy"
+                + "&Attributes.entry.1.value={\"a\":[\"" + "x".repeat(2_000) + "\"]}"));
+        DefinitionLimit small = new DefinitionLimit(server.bean(DefinitionSizeRepository.class), 2_000);
+
+        assertThatThrownBy(() -> small.checkTopicsLoadable(null)).isInstanceOf(DefinitionLimitException.class);
+        small.checkTopicsLoadable(Set.of("another"));
+    }
+
+    @Test
+    void anOutlineKeepsNoTagsOfConsumerGroups() {
+        String queueId = calls.createInOci("/queues", OCI_QUEUE.formatted("outlined"));
+        calls.createInOci("/consumerGroups", """
+                {"displayName": "tagged", "queueId": "%s", "freeformTags": {"a": "b"}}""".formatted(queueId));
+
+        assertThat(server.bean(QueueService.class).outlines(null).stream()
+                        .flatMap(queue -> queue.allConsumerGroups().stream())
+                        .map(ConsumerGroup::definition))
+                .anyMatch(group -> group.attributes().containsValue("tagged"))
+                .allMatch(group -> group.tags().isEmpty());
     }
 
     @Test

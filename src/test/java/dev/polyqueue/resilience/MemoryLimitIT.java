@@ -635,6 +635,12 @@ class MemoryLimitIT {
 
         assertThat(get("/_polyqueue/queues?search=padded-").body()).contains("padded-0");
         assertThat(get("/statistics/queues").body()).contains("padded-199");
+        assertThat(get("/_polyqueue/diagram?search=padded-").body()).contains("padded-");
+        assertThat(get("/_polyqueue/accounts/default").body()).contains("padded-199");
+        assertThat(get("/_polyqueue/queue-file").body()).contains("LimitExceeded");
+        assertThat(get("/_polyqueue/queue-file?account=111111111111").statusCode())
+                .isEqualTo(200);
+        RawCalls.ok(new RawCalls(server.url()).post("/_polyqueue/reset", "{}"));
         urls.forEach(url -> sqs.listQueueTags(list -> list.queueUrl(url)));
         urls.forEach(url -> sqs.deleteQueue(delete -> delete.queueUrl(url)));
 

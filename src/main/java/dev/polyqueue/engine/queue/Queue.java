@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -35,12 +36,32 @@ public record Queue(
         allConsumerGroups = List.copyOf(allConsumerGroups);
     }
 
-    /** A copy for overviews of many queues. It lacks the tags and the long attributes, such as policies. */
+    /** A copy for overviews of many queues. It and its groups lack tags and long attributes, such as policies. */
     Queue outline() {
-        Map<String, String> attributes = new HashMap<>(definition.attributes());
-        attributes.values().removeIf(value -> value.length() > MAX_OUTLINE_CHARS);
-        QueueDefinition outline = new QueueDefinition(settings(), attributes, Map.of());
-        return new Queue(id, key, kind, outline, allConsumerGroups, createdAt, modifiedAt, version);
+        QueueDefinition outline = new QueueDefinition(settings(), withoutLong(definition.attributes()), Map.of());
+        List<ConsumerGroup> groups =
+                allConsumerGroups.stream().map(Queue::outlineOf).toList();
+        return new Queue(id, key, kind, outline, groups, createdAt, modifiedAt, version);
+    }
+
+    private static ConsumerGroup outlineOf(ConsumerGroup group) {
+        ConsumerGroupDefinition whole = group.definition();
+        ConsumerGroupDefinition outline = new ConsumerGroupDefinition(
+                whole.enabled(), whole.filter(), whole.maxReceiveCount(), withoutLong(whole.attributes()), Map.of());
+        return new ConsumerGroup(
+                group.id(),
+                group.name(),
+                group.primary(),
+                group.deadLettersOf(),
+                outline,
+                group.createdAt(),
+                group.modifiedAt());
+    }
+
+    private static Map<String, String> withoutLong(Map<String, String> attributes) {
+        Map<String, String> kept = new HashMap<>(attributes);
+        kept.values().removeIf(value -> value.length() > MAX_OUTLINE_CHARS);
+        return kept;
     }
 
     public QueueSettings settings() {

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.queue.QueueRepository.Size;
 import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,11 +33,14 @@ public class QueueLoader {
     private final QueueRepository repository;
     private final EntityManager entities;
     private final ChangeCounter changes;
+    private final TransactionRunner transactions;
 
-    QueueLoader(QueueRepository repository, EntityManager entities, ChangeCounter changes) {
+    QueueLoader(
+            QueueRepository repository, EntityManager entities, ChangeCounter changes, TransactionRunner transactions) {
         this.repository = repository;
         this.entities = entities;
         this.changes = changes;
+        this.transactions = transactions;
     }
 
     @Transactional(readOnly = true)
@@ -64,25 +69,35 @@ public class QueueLoader {
         return queues;
     }
 
-    /** Reads a few queues at a time, so that their whole definitions are never in memory together. Sorts by ID. */
+    /** Sorts by ID. */
     List<Queue> outlines(@Nullable String account) {
         List<Queue> outlines = new ArrayList<>();
+        forEach(account, queue -> outlines.add(queue.outline()));
+        outlines.sort(Comparator.comparingLong(Queue::id));
+        return outlines;
+    }
+
+    /** Reads a few queues at a time, so that their whole definitions are never in memory together. */
+    void forEach(@Nullable String account, Consumer<Queue> action) {
         List<Long> ids = new ArrayList<>();
         long characters = 0;
-        for (Iterator<Size> sizes = repository.findSizes(account).iterator(); sizes.hasNext(); ) {
+        List<Size> all = transactions.call(() -> repository.findSizes(account));
+        for (Iterator<Size> sizes = all.iterator(); sizes.hasNext(); ) {
             Size size = sizes.next();
             ids.add(size.id());
             characters += size.characters();
             if (!sizes.hasNext() || ids.size() == IDS_PER_QUERY || characters >= CHARACTERS_PER_QUERY) {
-                repository
-                        .findByIdInOrderByQueueKeyName(ids)
-                        .forEach(entity -> outlines.add(detach(entity).outline()));
+                transactions.call(() -> findAll(ids)).forEach(action);
                 ids.clear();
                 characters = 0;
             }
         }
-        outlines.sort(Comparator.comparingLong(Queue::id));
-        return outlines;
+    }
+
+    private List<Queue> findAll(List<Long> ids) {
+        return repository.findByIdInOrderByQueueKeyName(ids).stream()
+                .map(this::detach)
+                .toList();
     }
 
     /** The current versions of those of the queues that still exist. */

@@ -40,11 +40,14 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     List<QueueEntity> findByQueueKeyAccountOrderById(String account);
 
-    /** @param characters the length of the queue's attributes and tags */
-    record Size(long id, int characters) {}
+    /** @param characters the length of the attributes and tags of the queue and its consumer groups */
+    record Size(long id, long characters) {}
 
     @Query("""
-            select q.id, length(cast(q.attributes as String)) + length(cast(q.tags as String)) from QueueEntity q
+            select q.id, length(cast(q.attributes as String)) + length(cast(q.tags as String))
+                + (select coalesce(sum(length(cast(g.attributes as String)) + length(cast(g.tags as String))), 0L)
+                   from ConsumerGroupEntity g where g.queue.id = q.id)
+            from QueueEntity q
             where :account is null or q.queueKey.account = :account
             """)
     List<Size> findSizes(@Nullable String account);

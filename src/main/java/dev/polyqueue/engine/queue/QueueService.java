@@ -275,23 +275,20 @@ public class QueueService {
     /**
      * Updates the caches and listeners after a committed change to several queues, such as resetting an account.
      *
-     * @param before the queues before the change
-     * @param after the queues that exist now
+     * @param before the outlines of the account's queues before the change
      */
-    public void replaced(List<Queue> before, List<Queue> after) {
-        Map<QueueKey, Queue> current = after.stream().collect(Collectors.toMap(Queue::key, queue -> queue));
+    public void replaced(String account, List<Queue> before) {
+        Map<Long, Queue> remaining = before.stream().collect(Collectors.toMap(Queue::id, queue -> queue));
         before.forEach(queue -> cache.forget(queue.key()));
         wakeupNotifier.notifyQueuesChanged();
-        for (Queue queue : before) {
-            Queue now = current.get(queue.key());
-            listeners.forEach(listener -> {
-                if (now == null) {
-                    listener.deleted(queue);
-                } else {
-                    listener.consumerGroupsReplaced(queue, now);
-                }
-            });
-        }
+        // Whole queues, because waiting receivers keep them
+        loader.forEach(account, now -> {
+            Queue old = remaining.remove(now.id());
+            if (old != null) {
+                listeners.forEach(listener -> listener.consumerGroupsReplaced(old, now));
+            }
+        });
+        remaining.values().forEach(queue -> listeners.forEach(listener -> listener.deleted(queue)));
     }
 
     /** Loads a page of queues with their definitions, which can be large. Prefer {@link #listNames}. */
@@ -340,7 +337,7 @@ public class QueueService {
         return repository.findOldest(provider, account, region, name).map(loader::detach);
     }
 
-    /** All queues of an account, in any API and region. */
+    /** All queues of an account, in any API and region. Needs {@link DefinitionLimit#checkLoadable} first. */
     @Transactional(readOnly = true)
     public List<Queue> ofAccount(String account) {
         return detach(repository.findByQueueKeyAccountOrderById(account));

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
@@ -18,7 +19,6 @@ import org.springframework.transaction.annotation.Transactional;
  * the next {@link dev.polyqueue.engine.function.FunctionRegistry#refresh}.
  */
 @Service
-@Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
 public class AccountService {
 
     private final AccountRepository repository;
@@ -28,6 +28,7 @@ public class AccountService {
     private final TopicCache topics;
     private final ChangeCounter changes;
     private final List<DeletionRecords> deletions;
+    private final TransactionRunner transactions;
 
     AccountService(
             AccountRepository repository,
@@ -36,7 +37,9 @@ public class AccountService {
             ActiveConsumerGroupRepository active,
             TopicCache topics,
             ChangeCounter changes,
-            List<DeletionRecords> deletions) {
+            List<DeletionRecords> deletions,
+            PlatformTransactionManager manager,
+            DatabaseTimeouts timeouts) {
         this.repository = repository;
         this.dueMessages = dueMessages;
         this.queues = queues;
@@ -44,18 +47,18 @@ public class AccountService {
         this.topics = topics;
         this.changes = changes;
         this.deletions = List.copyOf(deletions);
+        this.transactions = TransactionRunner.forWholeQueue(manager, timeouts);
     }
 
     /** Returns the accounts that have any stored data. */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public Set<String> all() {
         return repository.allAccounts();
     }
 
     /** Deletes all queues, topics, functions, mappings and tasks of an account. */
     public void delete(String account) {
-        List<Queue> before = queues.outlines(account);
-        repository.delete(account);
-        replaced(before, List.of(), Set.of());
+        replace(account, () -> repository.delete(account));
     }
 
     /**
@@ -63,41 +66,45 @@ public class AccountService {
      * Queues, consumer groups, topics and subscriptions remain, and receivers keep waiting.
      */
     public void purge(String account) {
-        List<Queue> before = queues.ofAccount(account);
-        Set<Long> purged = repository.purge(account);
-        deletions.forEach(records -> records.forget(account));
-        replaced(before, queues.ofAccount(account), purged);
+        replace(account, () -> {
+            Set<Long> purged = repository.purge(account);
+            deletions.forEach(records -> records.forget(account));
+            // A queue that the purge has not locked was created concurrently, and our copy may already be outdated
+            queues.outlines(account).stream()
+                    .filter(queue -> purged.contains(queue.id()))
+                    .forEach(active::activate);
+        });
     }
 
     /** Deletes the pending pushes and the deduplication IDs of an account's topics. */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public void discardPushes(String account) {
         repository.discardPushes(account);
     }
 
-    /**
-     * Activates the changed queues, and updates the caches and listeners after the commit.
-     *
-     * @param changed the IDs of the queues that this transaction has locked. Any other queue was created concurrently,
-     *     and our copy of it may already be outdated
-     */
-    private void replaced(List<Queue> before, List<Queue> after, Set<Long> changed) {
-        after.stream().filter(queue -> changed.contains(queue.id())).forEach(active::activate);
-        changes.raise();
-        TransactionRunner.afterCommit(() -> {
-            topics.changed();
-            queues.replaced(before, after);
+    /** Commits a change, and then updates the caches and listeners, which needs transactions of its own. */
+    private void replace(String account, Runnable change) {
+        List<Queue> before = transactions.call(() -> {
+            List<Queue> outlines = queues.outlines(account);
+            change.run();
+            changes.raise();
+            return outlines;
         });
+        topics.changed();
+        queues.replaced(account, before);
     }
 
     /**
      * Counts the messages that become visible or expire between two times of the account's clock, in epoch
      * milliseconds.
      */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public Due due(String account, long now, long until) {
         return dueMessages.count(account, now, until);
     }
 
     /** Removes a limited number of an account's messages that have expired by the given time, and returns how many. */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public int removeExpired(String account, long now) {
         return dueMessages.removeExpired(account, now);
     }

@@ -92,7 +92,7 @@ public final class AccountTime {
     }
 
     private void moveDueDeadLetters(String account) {
-        query(() -> queues.ofAccount(account)).forEach(queue -> Futures.await(messages.moveDueDeadLetters(queue)));
+        query(() -> queues.outlines(account)).forEach(queue -> Futures.await(messages.moveDueDeadLetters(queue)));
     }
 
     /** Freezes an account's clock. */
@@ -140,7 +140,7 @@ public final class AccountTime {
         Times times = clocks.times();
         long lead = times.of(account) - times.service();
         Long frozenAt = clocks.isFrozen(account) ? times.of(account) : null;
-        List<Queue> affected = lead > 0 ? query(() -> queues.ofAccount(account)) : List.of();
+        List<Queue> affected = lead > 0 ? query(() -> queues.outlines(account)) : List.of();
         clocks.reset(account);
         try {
             // Writes that used the old clock must commit first. Otherwise their times would not be moved back, and

@@ -35,6 +35,9 @@ public class TopicCache {
 
     private static final int LOCKS = 16;
 
+    /** A topic that outweighed the cache would be loaded for every publish. Only one such topic fits at a time. */
+    private static final long MAX_WEIGHT = Math.min(DefinitionWeights.MAX_CACHED / 4 * 3, Integer.MAX_VALUE);
+
     /** @param checked the highest value of {@link #changes} at which the snapshot was known to be current */
     private record Copy(Snapshot snapshot, AtomicLong checked) {
 
@@ -50,7 +53,7 @@ public class TopicCache {
                 bytes += DefinitionWeights.of(each.definition().attributes(), Map.of())
                         + each.endpoint().address().length();
             }
-            return (int) Math.min(bytes, Integer.MAX_VALUE);
+            return (int) Math.min(bytes, MAX_WEIGHT);
         }
     }
 

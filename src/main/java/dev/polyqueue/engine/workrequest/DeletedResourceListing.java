@@ -25,4 +25,7 @@ public record DeletedResourceListing(
 
     /** @param key the name, or the creation time as a number */
     public record Position(String key, String id) {}
+
+    /** A listed resource, without its last state. */
+    public record Entry(String name, Position position) {}
 }

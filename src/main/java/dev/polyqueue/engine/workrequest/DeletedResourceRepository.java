@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.workrequest;
 
+import dev.polyqueue.engine.workrequest.DeletedResourceListing.Entry;
+import dev.polyqueue.engine.workrequest.DeletedResourceListing.Position;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +26,8 @@ class DeletedResourceRepository {
                 work_request_id = excluded.work_request_id, last_state = excluded.last_state
             """;
 
-    private static final String SELECT = """
-            SELECT last_state FROM deleted_resource WHERE account = :account AND kind = :kind AND deleted_at > :since
+    private static final String FROM = """
+            FROM deleted_resource WHERE account = :account AND kind = :kind AND deleted_at > :since
             """;
 
     private final JdbcClient jdbc;
@@ -51,13 +53,20 @@ class DeletedResourceRepository {
     }
 
     Optional<String> lastState(String account, DeletedResource.Kind kind, String id, long deletedAfter) {
-        return select(" AND id = :id", account, kind, deletedAfter)
+        return select("last_state", " AND id = :id", account, kind, deletedAfter)
                 .param("id", id)
                 .query(String.class)
                 .optional();
     }
 
-    List<String> lastStates(DeletedResourceListing listing) {
+    List<String> lastStates(DeletedResourceListing listing, List<String> ids) {
+        return select("last_state", " AND id IN (:ids)", listing.account(), listing.kind(), listing.deletedAfter())
+                .param("ids", ids)
+                .query((row, n) -> row.getString("last_state"))
+                .list();
+    }
+
+    List<Entry> list(DeletedResourceListing listing) {
         Map<String, Object> values = new LinkedHashMap<>();
         Optional.ofNullable(listing.region()).ifPresent(region -> values.put("region", region));
         Optional.ofNullable(listing.queueId()).ifPresent(queueId -> values.put("queue_ocid", queueId));
@@ -66,7 +75,7 @@ class DeletedResourceRepository {
         StringBuilder rest = new StringBuilder();
         values.keySet().forEach(column -> rest.append(" AND %1$s = :%1$s".formatted(column)));
         String key = listing.byName() ? "name" : "created_at";
-        DeletedResourceListing.Position after = listing.after();
+        Position after = listing.after();
         if (after != null) {
             rest.append(" AND %1$s %2$s= :key AND (%1$s <> :key OR id > :id)"
                     .formatted(key, listing.ascending() ? ">" : "<"));
@@ -74,15 +83,21 @@ class DeletedResourceRepository {
             values.put("id", after.id());
         }
         rest.append(" ORDER BY %s %s, id LIMIT :limit".formatted(key, listing.ascending() ? "ASC" : "DESC"));
-        return select(rest.toString(), listing.account(), listing.kind(), listing.deletedAfter())
+        String columns = "id, name, created_at";
+        return select(columns, rest.toString(), listing.account(), listing.kind(), listing.deletedAfter())
                 .params(values)
                 .param("limit", listing.limit())
-                .query((row, n) -> row.getString("last_state"))
+                .query((row, n) -> {
+                    String name = new String(row.getBytes("name"), StandardCharsets.UTF_8);
+                    String position = listing.byName() ? name : row.getString("created_at");
+                    return new Entry(name, new Position(position, row.getString("id")));
+                })
                 .list();
     }
 
-    private StatementSpec select(String rest, String account, DeletedResource.Kind kind, long deletedAfter) {
-        return jdbc.sql(SELECT + rest)
+    private StatementSpec select(
+            String columns, String rest, String account, DeletedResource.Kind kind, long deletedAfter) {
+        return jdbc.sql("SELECT " + columns + " " + FROM + rest)
                 .param("account", account)
                 .param("kind", kind.name())
                 .param("since", deletedAfter);

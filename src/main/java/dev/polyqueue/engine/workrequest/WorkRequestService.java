@@ -93,9 +93,13 @@ public class WorkRequestService {
         return deleted.lastState(account, kind, id, deletedAfter);
     }
 
-    /** Reads the {@link DeletedResource#lastState} of each resource on a page. */
-    public List<String> lastStates(DeletedResourceListing listing) {
-        return deleted.lastStates(listing);
+    public List<DeletedResourceListing.Entry> listDeleted(DeletedResourceListing listing) {
+        return deleted.list(listing);
+    }
+
+    /** Reads the {@link DeletedResource#lastState} of some listed resources, in any order. */
+    public List<String> lastStates(DeletedResourceListing listing, List<String> ids) {
+        return ids.isEmpty() ? List.of() : deleted.lastStates(listing, ids);
     }
 
     /** Deletes an account's requests for the given operations. */

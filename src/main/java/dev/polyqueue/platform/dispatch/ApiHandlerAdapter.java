@@ -6,6 +6,7 @@ import dev.polyqueue.platform.http.TreeBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +32,8 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
 
     /** The API operations that change nothing. OCI's GetMessages does, but like every receive it returns a future. */
     private static final Pattern READ = Pattern.compile("Get|List|Peek|BatchPeek");
+
+    private static final Set<HttpMethod> READ_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
     private final List<ApiArgumentResolver> resolvers;
     private final ApiResponder responder;
@@ -86,7 +89,7 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 ServletWebRequest request, ModelAndViewContainer container, @Nullable Object... provided)
                 throws Exception {
             // The actuator's endpoints have no controller, and must answer when the budget is full
-            if (request.getHttpMethod().equals(HttpMethod.GET)
+            if (READ_METHODS.contains(request.getHttpMethod())
                     && getBeanType().isAnnotationPresent(RestController.class)) {
                 read = ApiRequest.find(request.getRequest());
             }

@@ -139,6 +139,14 @@ class LargeReadIT {
     }
 
     @Test
+    void aHeadRequestNeedsTheSameRoomAsAGet() {
+        HttpRequest.Builder head = request("/_polyqueue/topics/large?api=sns").method("HEAD", BodyPublishers.noBody());
+
+        assertThat(whileHalfFull(head).statusCode()).isEqualTo(429);
+        ok(head);
+    }
+
+    @Test
     void aSmallReadNeedsNoRoom() {
         try (Reservation ignored = budget.reserve(budget.limit())) {
             ok(mns("/queues/small" + BATCH_PEEK));

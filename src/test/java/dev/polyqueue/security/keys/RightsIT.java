@@ -18,6 +18,7 @@ import com.oracle.bmc.queue.model.CreateQueueDetails;
 import com.oracle.bmc.queue.model.PurgeQueueDetails;
 import com.oracle.bmc.queue.model.QueueSummary;
 import com.oracle.bmc.queue.requests.CreateQueueRequest;
+import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
@@ -693,6 +694,23 @@ class RightsIT {
         }
     }
 
+    @Test
+    void anOciListDoesNotReadTheDeletedQueuesThatAKeyMayNotUse() {
+        try (QueueAdminClient all = oci("owner");
+                QueueAdminClient team = oci("team")) {
+            create(all, "gone", "secret");
+            create(all, "gone", "team-gone");
+            list(all, "gone")
+                    .forEach(queue -> all.deleteQueue(
+                            DeleteQueueRequest.builder().queueId(queue.getId()).build()));
+            server.database().jdbc().update("UPDATE deleted_resource SET last_state = '?' WHERE name = 'secret'");
+
+            assertThat(list(team, "gone"))
+                    .extracting(QueueSummary::getDisplayName)
+                    .containsExactly("team-gone");
+        }
+    }
+
     private static QueueAdminClient oci(String user) {
         return Clients.admin(
                 server.url(),
@@ -705,16 +723,25 @@ class RightsIT {
     }
 
     private static void create(QueueAdminClient client, String name) {
+        create(client, "c", name);
+    }
+
+    private static void create(QueueAdminClient client, String compartment, String name) {
         client.createQueue(CreateQueueRequest.builder()
                 .createQueueDetails(CreateQueueDetails.builder()
-                        .compartmentId("c")
+                        .compartmentId(compartment)
                         .displayName(name)
                         .build())
                 .build());
     }
 
     private static List<QueueSummary> list(QueueAdminClient client) {
-        return client.listQueues(ListQueuesRequest.builder().compartmentId("c").build())
+        return list(client, "c");
+    }
+
+    private static List<QueueSummary> list(QueueAdminClient client, String compartment) {
+        return client.listQueues(
+                        ListQueuesRequest.builder().compartmentId(compartment).build())
                 .getQueueCollection()
                 .getItems();
     }

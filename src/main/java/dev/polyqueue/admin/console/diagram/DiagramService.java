@@ -26,6 +26,7 @@ import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.Collection;
@@ -49,6 +50,7 @@ class DiagramService {
     private final TopicService topics;
     private final TopicApiRegistry topicApis;
     private final FunctionCatalog functions;
+    private final DefinitionLimit limit;
     private final ApiRegistry apis;
 
     DiagramService(
@@ -58,6 +60,7 @@ class DiagramService {
             TopicService topics,
             TopicApiRegistry topicApis,
             FunctionCatalog functions,
+            DefinitionLimit limit,
             ApiRegistry apis) {
         this.catalog = catalog;
         this.queues = queues;
@@ -65,11 +68,13 @@ class DiagramService {
         this.topics = topics;
         this.topicApis = topicApis;
         this.functions = functions;
+        this.limit = limit;
         this.apis = apis;
     }
 
     Diagram diagram(String search, @Nullable String account) {
         AccountFilter accounts = AccountFilter.of(account, apis);
+        limit.checkTopicsLoadable(accounts.names()); // the edges keep all filters
         Map<Long, Depth> depths = counts.latest();
         Stream<Entry> shown = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()));

@@ -1,11 +1,15 @@
 package dev.polyqueue.admin.console.queue;
 
+import dev.polyqueue.admin.console.catalog.AccountFilter;
+import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.platform.dispatch.ReadsManyResources;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.provisioning.QueueFileWriter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.MediaType;
@@ -23,9 +27,13 @@ class QueueFileController {
     private static final String DEFAULT_ACCOUNTS = "default";
 
     private final QueueFileWriter writer;
+    private final DefinitionLimit limit;
+    private final ApiRegistry apis;
 
-    QueueFileController(QueueFileWriter writer) {
+    QueueFileController(QueueFileWriter writer, DefinitionLimit limit, ApiRegistry apis) {
         this.writer = writer;
+        this.limit = limit;
+        this.apis = apis;
     }
 
     /**
@@ -45,6 +53,12 @@ class QueueFileController {
                 .contentType(new MediaType(MediaType.APPLICATION_YAML, StandardCharsets.UTF_8))
                 .headers(headers -> headers.setContentDisposition(
                         ContentDisposition.attachment().filename("queues.yaml").build()))
-                .body(writer.write(account.equals(DEFAULT_ACCOUNTS) ? null : account));
+                .body(write(account));
+    }
+
+    private String write(String account) {
+        limit.checkLoadable(
+                Objects.requireNonNull(AccountFilter.of(account, apis).names()));
+        return writer.write(account.equals(DEFAULT_ACCOUNTS) ? null : account);
     }
 }

@@ -69,10 +69,12 @@ public final class AccountProvisioner {
         }
         Contents ofServer = files.ofServer(mapping(accounts));
         List<Declarations> missing = new ArrayList<>(ofServer.declarations());
+        // Copies count against the definition limit, because callers choose how many accounts get one
+        List<Declarations> originals = accounts.isDefault() ? ofServer.declarations() : ofServer(accounts.names());
         if (!accounts.isDefault()) {
-            missing.addAll(ofServer(accounts.names()));
+            missing.addAll(originals);
         }
-        files.createMissing(missing);
+        files.createMissing(missing, originals);
         files.apply(own.declarations());
         if (!temporary) {
             store.declare(accounts.name(), text, resources, false);
@@ -120,7 +122,8 @@ public final class AccountProvisioner {
 
     /** Recreates the declared queues, consumer groups, topics and subscriptions that have been deleted. */
     void createMissing(Set<String> accounts) {
-        List<Declarations> declared = ofServer(accounts);
+        List<Declarations> originals = ofServer(accounts);
+        List<Declarations> declared = new ArrayList<>(originals);
         store.queues(TestAccounts.DEFAULT).ifPresent(text -> declared.addAll(read(text, defaultsAmong(accounts))));
         for (String account : accounts) {
             store.queues(account).ifPresent(text -> {
@@ -128,7 +131,7 @@ public final class AccountProvisioner {
                 declared.addAll(read(text, into(account)));
             });
         }
-        files.createMissing(declared);
+        files.createMissing(declared, originals);
     }
 
     /** Removes the queue files that tests have declared for the accounts. */
@@ -141,7 +144,7 @@ public final class AccountProvisioner {
 
     /** The declarations that the server's own queue files make for these accounts. */
     private List<Declarations> ofServer(Set<String> accounts) {
-        return new ArrayList<>(files.ofServer(declaredFor(accounts)).declarations());
+        return files.ofServer(declaredFor(accounts)).declarations();
     }
 
     private List<Declarations> read(String text, AccountMapping accounts) {

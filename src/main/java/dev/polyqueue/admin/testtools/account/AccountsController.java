@@ -311,7 +311,7 @@ class AccountsController {
         List<TemplateResource> resources = provisioner.templateResources(accounts.names());
         String key = accessKey(accounts);
         List<Queue> existing = accounts.names().stream()
-                .flatMap(account -> queues.ofAccount(account).stream())
+                .flatMap(account -> queues.outlines(account).stream())
                 .sorted(Comparator.comparingLong(Queue::id))
                 .toList();
         List<AccountQueue> all = existing.stream()

@@ -184,7 +184,7 @@ public final class IdleAccountWaiter {
     private long countInFlight(Set<String> accounts) {
         long total = countInProgress(accounts);
         for (String account : accounts) {
-            for (Queue queue : database.call(() -> queues.ofAccount(account))) {
+            for (Queue queue : database.call(() -> queues.outlines(account))) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
                     // One query at a time, so that an account with many queues does not crowd out the others.
                     total += database.count(() -> messages.countInFlight(queue, consumerGroup));

@@ -123,7 +123,7 @@ public final class UnfinishedWork {
 
     private Stream<InQueue> groups(Set<String> accounts) {
         return accounts.stream()
-                .flatMap(account -> queues.ofAccount(account).stream())
+                .flatMap(account -> queues.outlines(account).stream())
                 .flatMap(queue -> queue.allConsumerGroups().stream().map(group -> new InQueue(queue, group)));
     }
 

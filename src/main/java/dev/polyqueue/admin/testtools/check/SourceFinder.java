@@ -193,7 +193,7 @@ final class SourceFinder {
     }
 
     List<Queue> queues(Set<String> accounts) {
-        return accounts.stream().map(queues::ofAccount).flatMap(List::stream).toList();
+        return accounts.stream().map(queues::outlines).flatMap(List::stream).toList();
     }
 
     List<Topic> topics(Set<String> accounts) {

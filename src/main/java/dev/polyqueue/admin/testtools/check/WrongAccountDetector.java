@@ -146,7 +146,7 @@ final class WrongAccountDetector {
             return Optional.empty();
         }
         List<String> regions = accounts.stream()
-                .flatMap(account -> queues.ofAccount(account).stream())
+                .flatMap(account -> queues.outlines(account).stream())
                 .map(Queue::key)
                 .filter(key -> key.provider() == Provider.AWS)
                 .map(QueueKey::region)
@@ -177,7 +177,7 @@ final class WrongAccountDetector {
 
     private Optional<String> defaultAccountInUse(Set<String> accounts) {
         Set<String> names = accounts.stream()
-                .flatMap(account -> queues.ofAccount(account).stream())
+                .flatMap(account -> queues.outlines(account).stream())
                 .map(apis::queueName)
                 .collect(Collectors.toSet());
         Set<String> topicNames = topics.search(accounts, "", SourceFinder.MAX_TOPICS).stream()

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.workrequest.DeletedResource;
 import dev.polyqueue.engine.workrequest.DeletedResource.Kind;
 import dev.polyqueue.engine.workrequest.DeletedResourceListing;
+import dev.polyqueue.engine.workrequest.DeletedResourceListing.Entry;
 import dev.polyqueue.engine.workrequest.DeletedResourceListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
 import java.time.Duration;
@@ -35,8 +36,8 @@ class DeletedResourceFinder implements DeletionRecords {
 
     private static final Duration SHOWN_FOR = Duration.ofHours(24);
 
-    /** The fewest records to read at a time, once some have turned out to be unwanted. */
-    private static final int MIN_BATCH = 100;
+    /** The fewest names to read at a time. */
+    private static final int MIN_BATCH = 500;
 
     /** Its JSON is stored, so a change to the records in {@link Queue} needs a migration. */
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -139,9 +140,10 @@ class DeletedResourceFinder implements DeletionRecords {
             @Nullable String compartment,
             ResourceFilter filter,
             Listing listing,
+            Predicate<String> allowsName,
             Predicate<OciQueue> wanted) {
         Scope scope = new Scope(account, Kind.QUEUE, region, null, compartment);
-        return list(scope, filter, listing, DeletedResourceFinder::queue, wanted);
+        return list(scope, filter, listing, allowsName, DeletedResourceFinder::queue, wanted);
     }
 
     /** @param queueId null for the consumer groups of all queues in the server's region */
@@ -152,7 +154,7 @@ class DeletedResourceFinder implements DeletionRecords {
             Listing listing,
             Predicate<OciConsumerGroup> wanted) {
         Scope scope = new Scope(account, Kind.CONSUMER_GROUP, queueId == null ? region : null, queueId, null);
-        return list(scope, filter, listing, DeletedResourceFinder::consumerGroup, wanted);
+        return list(scope, filter, listing, name -> true, DeletedResourceFinder::consumerGroup, wanted);
     }
 
     private record Scope(
@@ -164,30 +166,57 @@ class DeletedResourceFinder implements DeletionRecords {
 
     /** Reads on until it has one more than a page, which tells whether there is another page. */
     private <T extends OciResource> List<T> list(
-            Scope scope, ResourceFilter filter, Listing listing, Function<String, T> parse, Predicate<T> wanted) {
+            Scope scope,
+            ResourceFilter filter,
+            Listing listing,
+            Predicate<String> allowsName,
+            Function<String, T> parse,
+            Predicate<T> wanted) {
         if (filter.state() != null && filter.state() != LifecycleState.DELETED) {
             return List.of();
         }
         List<T> found = new ArrayList<>();
-        PageToken after = listing.after();
-        for (int size = listing.limit() + 1; ; size = Math.max(size, MIN_BATCH)) {
-            List<T> batch = store.lastStates(listingOf(scope, filter, listing, after, size)).stream()
-                    .map(parse)
+        int size = Math.max(listing.limit() + 1, MIN_BATCH);
+        int unwanted = 0;
+        Position after = start(listing);
+        while (true) {
+            DeletedResourceListing next = listingOf(scope, filter, listing, after, size);
+            List<Entry> batch = store.listDeleted(next);
+            // Reads ahead by the number of unwanted records, so that many of them need few queries
+            int missing = listing.limit() + 1 - found.size() + unwanted;
+            List<Position> chosen = batch.stream()
+                    .filter(entry -> allowsName.test(entry.name()))
+                    .limit(missing)
+                    .map(Entry::position)
                     .toList();
-            batch.stream().filter(wanted).forEach(found::add);
-            if (found.size() > listing.limit() || batch.size() < size) {
+            List<T> read = store.lastStates(next, chosen.stream().map(Position::id).toList()).stream()
+                    .map(parse)
+                    .filter(wanted)
+                    .toList();
+            found.addAll(read);
+            unwanted += chosen.size() - read.size();
+            boolean usedUp = chosen.size() < missing;
+            if (found.size() > listing.limit() || (usedUp && batch.size() < size)) {
                 return found;
             }
-            after = listing.position(batch.get(size - 1));
+            after = usedUp ? batch.get(size - 1).position() : chosen.get(missing - 1);
         }
     }
 
-    private DeletedResourceListing listingOf(
-            Scope scope, ResourceFilter filter, Listing listing, @Nullable PageToken after, int limit) {
-        boolean byName = listing.by() == SortBy.DISPLAY_NAME;
-        if (after != null && after.id().indexOf('\0') >= 0) { // PostgreSQL accepts no text that contains it
+    private static @Nullable Position start(Listing listing) {
+        PageToken after = listing.after();
+        if (after == null) {
+            return null;
+        }
+        if (after.id().indexOf('\0') >= 0) { // PostgreSQL accepts no text that contains it
             throw PageToken.invalidToken();
         }
+        String key = listing.by() == SortBy.DISPLAY_NAME ? after.key() : Long.toString(after.number());
+        return new Position(key, after.id());
+    }
+
+    private DeletedResourceListing listingOf(
+            Scope scope, ResourceFilter filter, Listing listing, @Nullable Position after, int limit) {
         return new DeletedResourceListing(
                 scope.account(),
                 scope.kind(),
@@ -196,9 +225,9 @@ class DeletedResourceFinder implements DeletionRecords {
                 scope.queueId(),
                 scope.compartment(),
                 filter.displayName(),
-                byName,
+                listing.by() == SortBy.DISPLAY_NAME,
                 listing.order() == SortOrder.ASC,
-                after == null ? null : new Position(byName ? after.key() : Long.toString(after.number()), after.id()),
+                after,
                 limit);
     }
 

@@ -45,7 +45,7 @@ public record Listing(
         return Page.of(rest, limit, last -> position(last).text());
     }
 
-    PageToken position(OciResource entry) {
+    private PageToken position(OciResource entry) {
         String key = by == SortBy.DISPLAY_NAME ? entry.displayName() : String.format("%020d", entry.timeCreated());
         return new PageToken(name(by, order), entry.id(), key);
     }

@@ -26,7 +26,7 @@ class OciPendingWork implements PendingWork {
     @Override
     public void finish(String account) {
         long now = clocks.now(account);
-        for (Queue queue : queues.ofAccount(account)) {
+        for (Queue queue : queues.outlines(account)) {
             if (queue.key().provider() == Provider.OCI && isBusy(queue, now)) {
                 queues.revise(queue.key(), current -> Optional.of(finished(current)));
             }

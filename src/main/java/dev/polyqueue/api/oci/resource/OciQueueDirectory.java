@@ -180,7 +180,8 @@ public class OciQueueDirectory {
                         listing,
                         queues(account),
                         wanted,
-                        missing -> deleted.queues(account, compartment, filter, listing, missing));
+                        missing -> deleted.queues(
+                                account, compartment, filter, listing, caller.rights()::allowsQueue, missing));
     }
 
     /**
