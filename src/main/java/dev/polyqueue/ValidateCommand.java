@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.platform.log.PrintableLog;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.QueueFile;
 import dev.polyqueue.provisioning.QueueFiles;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,20 @@ final class ValidateCommand {
         }
         Consumer<String> warn = warning -> System.err.println("Warning: " + PrintableLog.escape(warning));
         try (GenericApplicationContext context = CommandContext.load(arguments)) {
+            List<String> unreadable = files.stream()
+                    .flatMap(file -> QueueFile.problemWithArgument(file).stream())
+                    .toList();
+            if (!unreadable.isEmpty()) {
+                unreadable.forEach(problem -> System.err.println(PrintableLog.escape(problem)));
+                return 1;
+            }
             QueueFiles.select(files, context.getEnvironment());
             Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context, warn);
             CommandContext.checkSettings(context.getEnvironment());
             StartSequence.queueFiles(elasticMq)
                     .check(context, summary -> System.out.println(PrintableLog.escape(summary)), warn);
         } catch (InvalidSettingException e) {
-            System.err.println("A server could not start. " + e.sentence());
+            System.err.println(QueueFiles.withoutSetting(e));
             return 1;
         }
         System.out.println("No errors in " + String.join(", ", files));

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.yaml.Located;
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateConverter.QueueRoute;
@@ -66,6 +67,16 @@ public interface ApiSection {
         /** Everything that is declared, including triggers, subscriptions and consumer groups. */
         Stream<Declared> objects();
 
+        /** The declared queues that a topic can deliver to, including other applications'. */
+        default Stream<QueueKey> subscribableQueues() {
+            return Stream.empty();
+        }
+
+        /** The queues that the declared subscriptions name. They need not exist. */
+        default Stream<QueueReference> subscribedQueues() {
+            return Stream.empty();
+        }
+
         /** Checks the declarations against the existing objects, without changing anything. */
         void check(EngineServices engine, FileChanges changes, Problems problems);
 
@@ -125,6 +136,9 @@ public interface ApiSection {
      * @param checkedRoutes where a template subscribes its own queue, and tells what the queue's policy is
      */
     record OwnQueues(Predicate<QueueKey> isDeclared, Set<QueueRoute> checkedRoutes) {}
+
+    /** A place where a file names a queue. */
+    record QueueReference(Location location, QueueKey queue) {}
 
     /** An object that a file declares, such as a queue. */
     interface Declared extends Located {

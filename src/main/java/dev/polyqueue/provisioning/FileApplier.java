@@ -70,6 +70,9 @@ record FileApplier(List<ApiSection> apis, GivenFiles given, Contents contents, E
             apis.forEach(api -> api.removeDropped(engine, reconciler));
         });
         contents.reportTemplates(log::info, log::warn);
+        new UndeclaredQueues(contents.declarations())
+                .missing(queue -> engine.queues().find(queue).isPresent())
+                .forEach(log::warn);
         log.info("{}", reconciler.summary(given.describe()));
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -80,10 +81,31 @@ public record QueueFile(String name, Path path, boolean optional) {
         if (!Files.isRegularFile(path)) {
             throw Files.exists(path)
                     ? QueueFileSettings.invalid("must list files, but " + name + " is a directory")
-                    : QueueFileSettings.invalid("lists " + name + ", but there is no such file"
-                            + (path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath())
+                    : QueueFileSettings.invalid("lists " + name + ", but there is no such file" + searchedIn()
                             + ". If the file is optional, put optional: before its name");
         }
+    }
+
+    /** Says why a file that is named on the command line cannot be opened; empty if it can. */
+    public static Optional<String> problemWithArgument(String argument) {
+        QueueFile file = of(argument);
+        if (file.isMissingOptional()) {
+            return Optional.empty();
+        }
+        if (!Files.exists(file.path)) {
+            return Optional.of(file.name + ": there is no such file" + file.searchedIn()
+                    + (file.name.contains(",") ? ". Separate files with spaces, not commas" : ""));
+        }
+        if (!Files.isReadable(file.path)) {
+            return Optional.of(file.name + ": permission denied");
+        }
+        return Files.isDirectory(file.path) && !Files.isRegularFile(file.path.resolve(CdkManifest.FILE))
+                ? Optional.of(file.name + ": this is a directory. Name the files in it")
+                : Optional.empty();
+    }
+
+    private String searchedIn() {
+        return path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath();
     }
 
     /**

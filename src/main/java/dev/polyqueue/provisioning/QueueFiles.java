@@ -1,6 +1,7 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.http.BeforeWebServer;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.commons.lang3.Strings;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -38,7 +40,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         this.converted = converted;
     }
 
-    /** @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line */
+    /** @throws InvalidSettingException with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
         Problems problems = new Problems();
@@ -68,17 +70,23 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     }
 
     /**
-     * Runs the checks of {@link #initialize}, and reports what a start would log about the templates.
+     * Runs the checks of {@link #initialize}. Reports on the templates, and warns of misspelled queues.
      *
-     * @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line
+     * @throws InvalidSettingException with all mistakes, one per line
      */
     public void check(GenericApplicationContext context, Consumer<String> info, Consumer<String> warning) {
         Problems problems = new Problems();
         GivenFiles given = read(context.getEnvironment(), problems);
-        new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context)
-                .read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems)
-                .reportTemplates(info, warning);
+        Contents declared = new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context)
+                .read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
+        declared.reportTemplates(info, warning);
         problems.throwIfAny(SETTING, given.describe());
+        new UndeclaredQueues(declared.declarations()).misspelled().forEach(warning);
+    }
+
+    /** The mistakes, for a user who has named the files on the command line and not in the setting. */
+    public static String withoutSetting(InvalidSettingException mistakes) {
+        return Strings.CS.removeStart(mistakes.sentence(), SETTING + ": ");
     }
 
     private GivenFiles read(ConfigurableEnvironment environment, Problems problems) {

@@ -68,18 +68,31 @@ class ValidateCommandIT {
 
         assertThat(validate(1, queues, template))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("3 errors in " + queues + ", " + template),
+                        line -> assertThat(line).startsWith("3 errors in " + queues + ", " + template),
                         line -> assertThat(line).startsWith(queues + ":1:40: DelaySeconds must be"),
                         line -> assertThat(line).startsWith(queues + ":2:7: unknown key"),
                         line -> assertThat(line).startsWith(template + ":1:23: unknown resource type"));
     }
 
     @Test
+    void onlyASubscribedQueueThatIsLikeADeclaredOneGetsAWarning() throws Exception {
+        Path queues = file("q.yaml", UndeclaredQueuesIT.FILE);
+
+        assertThat(validate(0, queues))
+                .containsExactly(
+                        "Warning: " + queues + ":6:11: no file declares the queue \"audti2\"; did you mean \"audit2\"?",
+                        "Warning: " + queues + ":14:31: no file declares the queue \"mials\"; did you mean \"mails\"?",
+                        "No errors in " + queues);
+    }
+
+    @Test
     void aMissingFileDoesNotPass() throws Exception {
-        assertThat(validate(1, folder.resolve("none.yaml")))
-                .singleElement()
-                .asString()
-                .contains("none.yaml, but there is no such file");
+        Path none = folder.resolve("none.yaml");
+        assertThat(validate(1, none, none + ",b.yaml", "optional:" + none, folder))
+                .containsExactly(
+                        none + ": there is no such file",
+                        none + ",b.yaml: there is no such file. Separate files with spaces, not commas",
+                        folder + ": this is a directory. Name the files in it");
         assertThat(validate(2, file("q.yaml", "sqs: {queues: [{name: a}]}"), ""))
                 .singleElement()
                 .asString()

@@ -59,14 +59,21 @@ public final class DatabaseCommands implements AutoCloseable {
                     Manifest manifest = new Backup(connection, history(), place(database)).writeTo(writer, serverName);
                     return String.format(
                             Locale.ROOT,
-                            "Backed up %s to %s (%,.1f MB, schema version %s)",
+                            "Backed up %s to %s (%s, schema version %s)",
                             place(database),
                             file,
-                            Files.size(file) / 1e6,
+                            size(Files.size(file)),
                             manifest.schemaVersion());
                 }
             }
         });
+    }
+
+    /** Uses KB for a small file, which would look empty in MB. */
+    static String size(long bytes) {
+        return bytes < 1e6
+                ? String.format(Locale.ROOT, "%,.1f KB", bytes / 1e3)
+                : String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
     }
 
     /** Restores a backup into an empty database, and returns a line for the user. */

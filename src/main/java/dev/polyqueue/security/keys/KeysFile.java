@@ -33,6 +33,8 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
+    private static final String SETTING = "polyqueue.keys-file";
+
     private final List<KeyRing<?>> apis;
     private final UserDirectory users = new UserDirectory();
     private @Nullable String name;
@@ -51,7 +53,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         apis.forEach(keys -> keys.readSettings(context.getEnvironment(), secured));
         name = KeysSettings.of(context.getEnvironment()).keysFile();
         if (name != null) {
-            read(name);
+            load(parse(name));
         } else if (secured) {
             logClosedApis("a keys file");
         }
@@ -68,32 +70,45 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
     /** Reloads the file if it has changed. Called about once a second. */
     public void refresh() {
         if (name != null && files.haveChanged()) {
+            String outcome = "Nothing in the keys file was applied, so keys and users removed from it still work";
             try {
-                read(name);
+                Parsed parsed = parse(name);
+                outcome = "Keeping the previous version of the entries that cannot be read";
+                load(parsed);
             } catch (InvalidSettingException mistakes) {
-                log.error(
-                        PrintableLog.MULTILINE,
-                        "Keeping the previous version of the entries that cannot be read. {}. {}",
-                        summary(),
-                        mistakes.sentence());
+                log.error(PrintableLog.MULTILINE, "{}. {}. {}", outcome, summary(), mistakes.sentence());
             }
         }
     }
 
-    private void read(String file) {
+    private record Parsed(String file, Path path, YamlFile yaml, Value content, Problems problems) {}
+
+    /** @throws InvalidSettingException if nothing in the file can be applied */
+    private Parsed parse(String file) {
         Path path = path(file);
         files = new FileVersions();
         files.add(path);
         Problems problems = new Problems();
         YamlFile yaml = new YamlFile(file, problems, true);
         Value content = yaml.read(text(path, file));
-        if (problems.count() == 0) {
-            apply(content != null ? content : new Value.Entries(Location.of(file), List.of()), path, problems);
-        } else if (content != null) { // duplicate keys leave it open which entry a field belongs to
-            apis.forEach(keys -> keys.applyRemovals(yaml));
-            users.applyRemovals(yaml);
+        if (content == null) {
+            problems.throwIfAny(SETTING, file);
+            content = new Value.Entries(Location.of(file), List.of());
         }
-        problems.throwIfAny("polyqueue.keys-file", file);
+        return new Parsed(file, path, yaml, content, problems);
+    }
+
+    /** @throws InvalidSettingException if there are mistakes, after applying what it can */
+    private void load(Parsed parsed) {
+        String file = parsed.file();
+        Problems problems = parsed.problems();
+        if (problems.count() == 0) {
+            apply(parsed.content(), parsed.path(), problems);
+        } else { // duplicate keys leave it open which entry a field belongs to
+            apis.forEach(keys -> keys.applyRemovals(parsed.yaml()));
+            users.applyRemovals(parsed.yaml());
+        }
+        problems.throwIfAny(SETTING, file);
         log.info("Read {}. {}", file, summary());
         logClosedApis(file);
     }

@@ -23,10 +23,15 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -271,6 +276,23 @@ class KeysFileIT {
         write("");
         refresh();
         assertThat(keys("sqs").find("A")).isNull();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void theLogSaysWhetherRemovalsWereApplied(CapturedOutput output) throws IOException {
+        start("sqs: [{id: A, secret: old}, {id: GONE, secret: old}]");
+
+        write("sqs: [{id: A, secret: old}");
+        refresh();
+        assertThat(keys("sqs").find("GONE")).isNotNull();
+        assertThat(output).containsPattern("Nothing in the keys file was applied.* still work.*" + directory);
+
+        write("sqs: [{id: A, secret: old, actoins: []}]");
+        refresh();
+        assertThat(keys("sqs").find("GONE")).isNull();
+        assertThat(output).containsPattern("Keeping the previous version of the entries.*" + directory);
     }
 
     private UserDirectory users() {

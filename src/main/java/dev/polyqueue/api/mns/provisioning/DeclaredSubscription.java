@@ -20,6 +20,7 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.ApiSection.QueueReference;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Difference;
@@ -148,6 +149,12 @@ record DeclaredSubscription(
                 ? null
                 : problems.check(
                         section.location(POLICY), MnsException.class, () -> SubscriptionDlqPolicy.read(members));
+    }
+
+    /** Empty if the endpoint is not a queue. */
+    Stream<QueueReference> subscribedQueue() {
+        return Stream.ofNullable(draft.endpoint().queue())
+                .map(name -> new QueueReference(endpointLocation, topic.queue(name)));
     }
 
     /** @param exists tells whether a queue exists after the file is applied */

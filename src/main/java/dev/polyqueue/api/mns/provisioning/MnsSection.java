@@ -111,6 +111,18 @@ public final class MnsSection implements ApiSection {
         }
 
         @Override
+        public Stream<QueueKey> subscribableQueues() {
+            return queues.keySet().stream();
+        }
+
+        @Override
+        public Stream<QueueReference> subscribedQueues() {
+            return topics.values().stream()
+                    .flatMap(topic -> topic.subscriptions().stream())
+                    .flatMap(DeclaredSubscription::subscribedQueue);
+        }
+
+        @Override
         public void check(EngineServices engine, FileChanges changes, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
                 queue.checkPolicy(

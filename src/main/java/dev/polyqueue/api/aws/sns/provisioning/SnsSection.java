@@ -85,6 +85,14 @@ public final class SnsSection implements ApiSection {
         }
 
         @Override
+        public Stream<QueueReference> subscribedQueues() {
+            return topics.stream()
+                    .flatMap(topic -> topic.subscriptions().stream())
+                    .flatMap(each ->
+                            each.access().queues().stream().map(queue -> new QueueReference(each.location(), queue)));
+        }
+
+        @Override
         public void check(EngineServices engine, FileChanges changes, Problems problems) {
             topics.forEach(topic -> topic.check(engine, changes, problems));
         }

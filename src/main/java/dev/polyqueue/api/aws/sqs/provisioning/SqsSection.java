@@ -102,6 +102,11 @@ public final class SqsSection implements ApiSection {
         }
 
         @Override
+        public Stream<QueueKey> subscribableQueues() {
+            return references.queues().keySet().stream();
+        }
+
+        @Override
         public void check(EngineServices engine, FileChanges changes, Problems problems) {
             Map<QueueKey, DeclaredQueue> edited = new LinkedHashMap<>(references.queues());
             edited.replaceAll((key, queue) -> withDefaults(queue, changes));
