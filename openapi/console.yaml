@@ -1161,7 +1161,7 @@ paths:
       tags:
       - Messages
       summary: "Deletes, releases or redrives all matching messages"
-      description: "Selects messages the same way as `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them, select them with `state=inFlight`, or saw them in flight at `asOf`. Both `showTask` and `showQueue` report the progress."
+      description: "Selects messages the same way as `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress."
       operationId: createTask
       parameters:
       - name: queue

@@ -5,6 +5,7 @@ import { ask } from './dialog.js';
 import { dismissButton, tags } from './elements.js';
 import { count, messages } from './format.js';
 import { ownerOf, redrivePath } from './recipients.js';
+import { stateNames } from './states.js';
 
 const { div, input, label, progress, span } = tags;
 
@@ -40,7 +41,7 @@ export const actionName = (action) => ACTIONS[action].name;
 export function outcome(action, { done, changed, withoutSource }) {
   return [
     `${ACTIONS[action].done} ${messages(done)}.`,
-    changed > 0 && `Skipped ${count(changed)} that had been received, moved or deleted in the meantime.`,
+    changed > 0 && `Skipped ${count(changed)} that consumers had received, or that had been moved or deleted.`,
     withoutSource > 0 && `Skipped ${count(withoutSource)} with no source queue to return to.`,
   ]
     .filter(Boolean)
@@ -129,7 +130,7 @@ export function question(place, action, chosen) {
 
 /**
  * Counts all messages that match, asks, and then changes them in the background. A task changes nothing until it is
- * started.
+ * started. Messages in flight that it leaves to their consumers count as `changed` from the beginning.
  *
  * @param {Place} place
  * @param criteria as the server names them
@@ -144,29 +145,35 @@ export function actOnAll(place, action, criteria, what, asOf) {
   const delays = action === 'release' && !criteria.state ? ' It also ends the delay of delayed messages.' : '';
   const lookUp = async (before) => {
     const warning = before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : '');
-    const { id, status, selected } = await (before
+    const { id, status, selected, changed } = await (before
       ? api.get(`/tasks/${/** @type {'id'} */ (before.id)}`)
       : api.request('POST', '/tasks', { ...criteria, group: group.name, asOf }, { action, start: false }));
+    const affected = selected - changed;
     const declined = () => api.request('DELETE', `/tasks/${id}`).catch(() => undefined); // or else it expires
     const start = async ({ perSecond }) => {
       await api.request('POST', `/tasks/${id}/start`, { perSecond: perSecond || undefined });
       report();
     };
     if (status === 'selecting') {
-      return { id, warning, declined, isPartial: true, text: `Found ${messages(selected)} so far` };
+      return { id, warning, declined, isPartial: true, text: `Found ${messages(affected)} so far` };
     }
     if (status !== 'selected') {
       return { text: 'Could not count the messages. Try again.' };
     }
+    const inFlight = stateNames(queue.api).inFlight.toLowerCase();
+    const left =
+      changed === 1
+        ? `1 message is ${inFlight}, and is left to its consumer.`
+        : `${messages(changed)} are ${inFlight}, and are left to their consumers.`;
+    const scope = `messages${what || ' in the queue'}`;
+    const applies = changed > 0 ? `${left} This applies to all other ${scope}.` : `This applies to all ${scope}.`;
+    const nothing = changed > 0 ? left : `There are no messages${what}.`;
     return {
       warning,
       declined,
-      title: `${name} ${messages(selected)}${path}?`,
-      text:
-        selected > 0
-          ? `This applies to all messages${what || ' in the queue'}. ${meaning(action, selected)}${delays}`
-          : `There are no messages${what}.`,
-      run: selected > 0 ? start : undefined,
+      title: `${name} ${messages(affected)}${path}?`,
+      text: affected > 0 ? `${applies} ${meaning(action, affected)}${delays}` : nothing,
+      run: affected > 0 ? start : undefined,
     };
   };
   const details =
@@ -194,7 +201,7 @@ export class TaskNotice extends Component {
     const isRunning = status === 'running';
     const handled = done + changed + withoutSource;
     const stopped = status === 'completed' ? '' : ` Stopped with ${count(selected - handled)} remaining.`;
-    const wasDeclined = status === 'cancelled' && handled === 0;
+    const wasDeclined = status === 'cancelled' && handled === changed;
     if (
       isHidden ||
       wasDeclined ||

@@ -213,9 +213,9 @@ class BulkTasksIT {
         }
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null);
         List<MessagePosition> seen = engine.positions(queue, queue.primary());
-        tasks.select(task, seen.subList(0, 50));
-        tasks.select(task, List.of());
-        tasks.select(task, seen.subList(50, 120));
+        tasks.select(task, seen.subList(0, 50), 0);
+        tasks.select(task, List.of(), 0);
+        tasks.select(task, seen.subList(50, 120), 0);
         assertThat(tasks.start(task.id(), null)).as("before all are selected").isFalse();
         tasks.selected(task);
         receive(queue, 1);
@@ -233,7 +233,7 @@ class BulkTasksIT {
         Queue queue = engine.standard();
         engine.send(queue, "1", "2", "3", "4", "5");
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
-        tasks.select(task, engine.positions(queue, queue.primary()));
+        tasks.select(task, engine.positions(queue, queue.primary()), 0);
         tasks.selected(task);
         tasks.start(task.id(), null);
         await().until(() -> tasks.find(task.id()).orElseThrow().result().done() > 0);

@@ -231,7 +231,7 @@ class SkipLockedIT {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b", "c");
         BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
-        bulkTasks.select(task, engine.positions(queue, queue.primary()));
+        bulkTasks.select(task, engine.positions(queue, queue.primary()), 0);
         bulkTasks.selected(task);
         bulkTasks.start(task.id(), null);
 

@@ -62,11 +62,13 @@ class BulkTaskEntity implements Task {
         this.progressedAt = now;
     }
 
-    /** Adds to the number of selected messages, and returns the previous number. */
-    long select(int messages, Instant now) {
+    /** Adds to the number of selected messages, and returns how many of the previous ones were not skipped. */
+    long select(int messages, int skipped, Instant now) {
+        long before = selected - changed;
         progressedAt = now;
-        selected += messages;
-        return selected - messages;
+        selected += messages + skipped;
+        changed += skipped;
+        return before;
     }
 
     void enter(Status next, Instant now) {

@@ -61,7 +61,8 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
             return false;
         }
         int limit = (int) Math.min(MAX_PER_STEP, allowance);
-        List<MessagePosition> next = selected.next(task.id(), task.result().total(), limit);
+        long remaining = task.selected() - task.result().total();
+        List<MessagePosition> next = selected.next(task.id(), remaining, limit);
         BulkResult result = actionRunner.apply(selection, next, now, context).result();
         entity.advance(result, serviceTime());
         return result.total() > 0;

@@ -100,11 +100,15 @@ public class BulkTaskService {
         }
     }
 
-    /** Adds messages to a task; false if it was cancelled. */
+    /**
+     * Adds messages to a task; false if it was cancelled.
+     *
+     * @param skipped the number of further messages, which count as selected and as changed already
+     */
     @Transactional
-    public boolean select(BulkTask task, List<MessagePosition> messages) {
+    public boolean select(BulkTask task, List<MessagePosition> messages, int skipped) {
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
-            long before = entity.select(messages.size(), now());
+            long before = entity.select(messages.size(), skipped, now());
             if (!messages.isEmpty()) {
                 selected.add(task.id(), before, messages);
             }

@@ -111,6 +111,10 @@ class SelectedMessageRepository {
             WHERE message.number > :passed - part.before ORDER BY message.number LIMIT :limit
             """;
 
+    private static final String COUNT = """
+            SELECT before + cardinality(ids) FROM bulk_message WHERE task_id = :id ORDER BY before DESC LIMIT 1
+            """;
+
     private static final String FORGET_MESSAGES = """
             DELETE FROM bulk_message WHERE task_id IN (
               SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED'))
@@ -146,12 +150,14 @@ class SelectedMessageRepository {
     /**
      * Reads the next messages of a task's selection.
      *
-     * @param passed the number of messages already processed
+     * @param remaining the number of messages that are not processed yet
      */
-    List<MessagePosition> next(String taskId, long passed, int limit) {
+    List<MessagePosition> next(String taskId, long remaining, int limit) {
+        long stored =
+                jdbc.sql(COUNT).param("id", taskId).query(Long.class).optional().orElse(0L);
         return jdbc.sql(NEXT)
                 .param("id", taskId)
-                .param("passed", passed)
+                .param("passed", stored - remaining)
                 .param("limit", limit)
                 .query((row, n) -> new MessagePosition(
                         row.getInt("bucket"),

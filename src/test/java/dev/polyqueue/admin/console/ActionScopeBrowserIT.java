@@ -45,6 +45,7 @@ class ActionScopeBrowserIT {
         client.send(queue, "late order");
 
         pages.press("Delete");
+        pages.seeText("Delete 54 messages?");
         pages.press("Delete");
 
         pages.seeText("Deleted 54 messages. Skipped 5");
@@ -52,6 +53,36 @@ class ActionScopeBrowserIT {
                 .hasSize(7)
                 .contains(unticked, "late order")
                 .containsAll(received);
+    }
+
+    @Test
+    void allMatchesIncludeMessagesInFlightOnlyOnTheirOwnTab() {
+        String queue = client.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "900"));
+        client.sendMany("orders", 70);
+        for (int i = 0; i < 6; i++) {
+            assertThat(client.receive(queue, 10)).hasSize(10);
+        }
+
+        deleteAllMatches("?value=order");
+        pages.seeText("Delete 10 messages?");
+        pages.seeText("60 messages are in flight, and are left to their consumers.");
+        pages.press("Delete");
+        pages.seeText("Deleted 10 messages. Skipped 60");
+
+        deleteAllMatches("?state=inFlight");
+        pages.seeText("Delete 60 messages?");
+        pages.seeNoText("left to their consumers");
+        pages.press("Delete");
+        pages.seeText("Deleted 60 messages.");
+        assertThat(client.bodies("orders")).isEmpty();
+    }
+
+    private void deleteAllMatches(String query) {
+        pages.open(client.pathOf("orders") + query);
+        pages.seeRows(50);
+        pages.see(By.cssSelector("thead .choice input")).click();
+        pages.press("Select all matches");
+        pages.press("Delete");
     }
 
     @Test

@@ -82,7 +82,7 @@ class BulkBrowserIT {
         pages.see(By.cssSelector(".selection .danger")).click();
         pages.press("Delete");
 
-        pages.seeText("Deleted 0 messages. Skipped 1 that had been received, moved or deleted in the meantime.");
+        pages.seeText("Deleted 0 messages. Skipped 1 that consumers had received, or that had been moved or deleted.");
         assertThat(client.bodies("contested")).containsExactly("a");
     }
 

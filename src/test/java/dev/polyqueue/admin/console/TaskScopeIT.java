@@ -65,14 +65,38 @@ class TaskScopeIT {
     @Test
     void whatWasSentOrReceivedAfterTheListIsLeftAlone() {
         client.send(queue, "a", "b", "c");
-        receive();
+        String first = receive();
         String seen = look();
         String held = receive();
         client.send(queue, "later");
         tick();
 
-        assertThat(run("delete", "asOf=" + seen)).containsExactly(2, 1);
+        assertThat(run("delete", "asOf=" + seen)).containsExactly(1, 2);
+        assertThat(client.listed("body", "/q/messages")).containsExactlyInAnyOrder(first, held, "later");
+        assertThat(run("delete", "state=inFlight&asOf=" + seen)).containsExactly(1, 1);
         assertThat(client.listed("body", "/q/messages")).containsExactlyInAnyOrder(held, "later");
+    }
+
+    @Test
+    void aTaskWhoseMatchesAreAllInFlightChangesNothing() {
+        client.send(queue, "a");
+        receive();
+        String seen = look();
+
+        assertThat(run("redrive", "asOf=" + seen)).containsExactly(0, 1);
+        assertThat(run("delete", "asOf=" + seen)).containsExactly(0, 1);
+        assertThat(client.listed("body", "/q/messages?state=inFlight")).containsExactly("a");
+    }
+
+    @Test
+    void aTaskOfSeveralStepsReachesEveryMessageThatIsNotInFlight() {
+        for (int i = 0; i < 11; i++) {
+            client.sendMany("q", 100);
+        }
+        String held = receive();
+
+        assertThat(run("delete", "asOf=" + look())).containsExactly(1099, 1);
+        assertThat(client.listed("body", "/q/messages")).containsExactly(held);
     }
 
     @Test

@@ -51,8 +51,8 @@ class BulkController {
     /**
      * Deletes, releases or redrives all matching messages. Selects messages the same way as {@code listMessages}, and
      * then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are
-     * messages in flight, unless you release them, select them with {@code state=inFlight}, or saw them in flight at
-     * {@code asOf}. Both {@code showTask} and {@code showQueue} report the progress.
+     * messages in flight, unless you release them or select them with {@code state=inFlight}. They count as
+     * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
      *
      * @param asOf the {@code now} of the list that you looked at. Messages that arrived or were received later are left
      *     alone

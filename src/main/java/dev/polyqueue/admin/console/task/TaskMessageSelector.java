@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
+import dev.polyqueue.admin.console.task.TaskScope.Verdict;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -12,7 +13,9 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -77,11 +80,14 @@ final class TaskMessageSelector {
         MessagePosition position = null;
         do {
             SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP);
-            List<MessagePosition> messages = step.messages().stream()
+            long now = clocks.now(queue.account());
+            Map<Verdict, List<MessagePosition>> messages = step.messages().stream()
                     .filter(found -> filter.exact().test(found.message()))
-                    .flatMap(found -> scope.positionOf(found, clocks.now(queue.account())).stream())
-                    .toList();
-            if (!tasks.select(task, messages)) {
+                    .collect(Collectors.groupingBy(
+                            found -> scope.verdictOn(found, now),
+                            Collectors.mapping(found -> found.position(), Collectors.toList())));
+            int skipped = messages.getOrDefault(Verdict.SKIP, List.of()).size();
+            if (!tasks.select(task, messages.getOrDefault(Verdict.SELECT, List.of()), skipped)) {
                 return false;
             }
             position = step.end();
