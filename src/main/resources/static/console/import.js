@@ -24,7 +24,7 @@ const FIELDS = {
 const DIFFERENCES = {
   receiveCount: 'Receive count reset',
   deadLetterSource: 'Dead letter without its source queue, so it cannot be redriven',
-  attributeType: 'Attribute type changed',
+  attributeType: 'Attribute type changed to the closest one that this queue has',
   traceContext: 'Trace context dropped',
   delayShortened: 'Delay shortened to the maximum',
   bodyNotDecoded: 'Body left as it is, because it is not Base64-encoded text',
@@ -219,6 +219,8 @@ export class ImportPanel extends Component {
       return undefined;
     }
     const { file, done, total, sent, refused, refusals, leftOut, differences } = job;
+    const untyped = { attributeType: 'Attributes stored as text, because this queue has no attribute types' };
+    const words = { ...DIFFERENCES, ...(this.props.queue.attributeTypes.length === 0 && untyped) };
     return div(
       { class: 'import' },
       isRunning && progress({ value: done, max: total || 1, 'aria-label': 'Import' }),
@@ -236,9 +238,7 @@ export class ImportPanel extends Component {
           { class: 'note' },
           `Ignored fields that this queue does not support: ${[...leftOut].map((field) => FIELDS[field]).join(', ')}.`,
         ),
-      [...differences].map(([kind, number]) =>
-        p({ key: kind, class: 'note' }, `${DIFFERENCES[kind]}: ${messages(number)}.`),
-      ),
+      [...differences].map(([kind, number]) => p({ key: kind, class: 'note' }, `${words[kind]}: ${messages(number)}.`)),
       refusals.length > 0 &&
         ul(
           { class: 'refusals' },
