@@ -106,10 +106,12 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
         return parameters;
     }
 
+    /** A form encodes its line breaks, so a body of several lines is a file that curl has sent as a form. */
     private boolean isForm() {
         return getMethod().equals("POST")
                 && body.length <= MAX_FORM_BYTES
-                && StringUtils.startsWithIgnoreCase(getContentType(), MediaType.APPLICATION_FORM_URLENCODED_VALUE);
+                && StringUtils.startsWithIgnoreCase(getContentType(), MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+                && new String(body, StandardCharsets.UTF_8).strip().lines().count() <= 1;
     }
 
     /** Tomcat no longer parses a form once its stream has been read. */

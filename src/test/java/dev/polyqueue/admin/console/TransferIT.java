@@ -51,6 +51,21 @@ class TransferIT {
     }
 
     @Test
+    void aFileOfAnyLengthThatIsSentAsAFormIsToldItsContentType() {
+        client.createQueue("to");
+        String url = TestServer.shared().url() + "/_polyqueue/queues/to/import?account=" + client.account;
+
+        for (int lines : List.of(1, 22, 1_000)) {
+            HttpResponse<String> response = Http.send(Http.request(url)
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(BodyPublishers.ofString("{\"body\":\"a\"}\n".repeat(lines))));
+
+            assertThat(response.body()).as("%d lines", lines).contains("Content-Type: application/x-ndjson");
+        }
+        assertThat(bodies("/to/messages")).isEmpty();
+    }
+
+    @Test
     void anExportedFileBringsTheSameMessagesIntoAnotherQueue() {
         String body = "{\"name\":\"Zoë\"}\n</script>" + "x".repeat(100_000);
         String from = client.createQueue("from");
