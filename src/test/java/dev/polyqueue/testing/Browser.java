@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -105,7 +106,9 @@ public final class Browser implements AutoCloseable {
 
     /** Waits for a condition by polling. */
     public WebDriverWait await() {
-        return new WebDriverWait(driver, PATIENCE, POLL_INTERVAL);
+        WebDriverWait wait = new WebDriverWait(driver, PATIENCE, POLL_INTERVAL);
+        wait.ignoring(WebDriverException.class); // a navigation aborts the poll that it interrupts
+        return wait;
     }
 
     /** Leaves the page and forgets its errors, such as those of requests for a queue that a test has deleted. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;

@@ -189,7 +189,9 @@ class DeletedResourceFinder implements DeletionRecords {
                     .limit(missing)
                     .map(Entry::position)
                     .toList();
-            List<T> read = store.lastStates(next, chosen.stream().map(Position::id).toList()).stream()
+            List<T> read = store
+                    .lastStates(next, chosen.stream().map(Position::id).toList())
+                    .stream()
                     .map(parse)
                     .filter(wanted)
                     .toList();
