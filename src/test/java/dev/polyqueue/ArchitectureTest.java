@@ -418,6 +418,7 @@ class ArchitectureTest {
                     .and(resideOutsideOfPackages(
                             "dev.polyqueue.provisioning..",
                             "dev.polyqueue.engine..",
+                            "dev.polyqueue.platform.spelling",
                             "dev.polyqueue.platform.text",
                             "dev.polyqueue.platform.yaml..",
                             "dev.polyqueue.platform.log",

@@ -38,8 +38,8 @@ class TopicCacheTest {
         Duration timeout = Duration.ofSeconds(1);
         TopicCache cache = new TopicCache(loader, new DatabaseTimeouts(timeout, timeout, timeout));
 
-        cache.find(key).orElseThrow();
-        cache.find(key).orElseThrow();
+        assertThat(cache.find(key)).isPresent();
+        assertThat(cache.find(key)).isPresent();
 
         assertThat(loads).hasValue(1);
     }
