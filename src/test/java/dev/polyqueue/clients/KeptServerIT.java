@@ -79,6 +79,7 @@ class KeptServerIT {
             "cluster",
             "cluster_secret",
             "change_counter",
+            "definition_size",
             "clock_lead",
             "discarded_consumer_group",
             "consumer_group_owner",
