@@ -119,7 +119,7 @@ class PagesIT {
                                     .map(client -> client.resolve("README.md"))
                                     .sorted(),
                             docs.filter(page -> page.toString().endsWith(".md"))
-                                    .filter(page -> !page.startsWith("docs/contract"))
+                                    .filter(page -> !page.startsWith("spec"))
                                     .sorted())
                     .flatMap(pages -> pages)
                     .toList();
@@ -247,7 +247,7 @@ class PagesIT {
 
     /** Also the pages whose snippets are not tested here. */
     static List<Path> pagesWithLinks() throws IOException {
-        try (Stream<Path> contracts = Files.list(Path.of("docs/contract"));
+        try (Stream<Path> contracts = Files.list(Path.of("spec"));
                 Stream<Path> examples = Files.list(Path.of("examples"))) {
             return Stream.of(
                             pages().stream(),

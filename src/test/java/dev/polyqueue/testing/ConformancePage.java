@@ -176,7 +176,7 @@ public final class ConformancePage {
         List<String> lines = new ArrayList<>(List.of(
                 "# " + title + " conformance tests",
                 "",
-                "This page lists the %d tests that check Polyqueue against its [wire contract](../contract/%s), our written"
+                "This page lists the %d tests that check Polyqueue against its [wire contract](../../spec/%s), our written"
                         .formatted(facts.size(), file.getFileName()),
                 "description of how the real service behaves. The tests run against Polyqueue, not against the real service. The",
                 "evidence for each test tells you how we know that the real service behaves the same way.",

@@ -95,7 +95,7 @@ class ContractEvidenceTest {
     private void read(String api, String file, String prefix) throws IOException {
         Map<String, String> sections = contracts.computeIfAbsent("dev.polyqueue.api." + api, any -> new HashMap<>());
         String number = "";
-        for (String line : Files.readAllLines(Path.of("docs", "contract", file))) {
+        for (String line : Files.readAllLines(Path.of("spec", file))) {
             Matcher heading = HEADING.matcher(line);
             if (heading.lookingAt()) {
                 number = prefix + heading.group(1);

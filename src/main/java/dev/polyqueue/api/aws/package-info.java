@@ -3,7 +3,7 @@
  * method, {@code AwsActionHandlerMapping} finds it, and {@code AwsCaller} tells it who calls. The subpackages have the
  * wire protocols, signatures, policies and errors.
  *
- * <p>In this shared code, section numbers refer to {@code docs/contract/sqs.md} unless a comment names another
+ * <p>In this shared code, section numbers refer to {@code spec/sqs.md} unless a comment names another
  * contract.
  */
 @NullMarked

@@ -9,7 +9,7 @@
  *
  * <p>This package holds the code that they share.
  *
- * <p>Section numbers in this package and its subpackages refer to {@code docs/contract/mns.md}, except in {@code json}
+ * <p>Section numbers in this package and its subpackages refer to {@code spec/mns.md}, except in {@code json}
  * and {@code management}, which have their own contracts.
  */
 @NullMarked

@@ -3,7 +3,7 @@
  * {@code consumergroup}, {@code message} or {@code workrequest}. The package {@code web} connects them to the web
  * server. This package holds the code that they share, such as the {@linkplain dev.polyqueue.api.oci.OciErrors errors}.
  *
- * <p>Section numbers in this package and its subpackages refer to {@code docs/contract/oci-queue.md}.
+ * <p>Section numbers in this package and its subpackages refer to {@code spec/oci-queue.md}.
  */
 @NullMarked
 package dev.polyqueue.api.oci;

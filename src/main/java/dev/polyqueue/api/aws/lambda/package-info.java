@@ -1,7 +1,7 @@
 /**
  * What all parts of Lambda share: ARNs, errors, settings, and where a function is invoked.
  *
- * <p>Section numbers in this package and its subpackages refer to {@code docs/contract/lambda.md}.
+ * <p>Section numbers in this package and its subpackages refer to {@code spec/lambda.md}.
  */
 @NullMarked
 package dev.polyqueue.api.aws.lambda;

@@ -2,7 +2,7 @@
  * The JSON API for MNS messages (SMQProxy, version 2026-04-09). Its controllers convert to and from the records of the
  * XML API, whose services do the work.
  *
- * <p>Section numbers in this package and its subpackages refer to {@code docs/contract/smq-json.md}.
+ * <p>Section numbers in this package and its subpackages refer to {@code spec/smq-json.md}.
  */
 @NullMarked
 package dev.polyqueue.api.mns.json;

@@ -3,7 +3,7 @@
  * manages the same queues, topics and subscriptions as the 2015 API, through that API's services, and adds FIFO queues,
  * dead letters and tags.
  *
- * <p>Section numbers in this package and its subpackages refer to {@code docs/contract/mns-open.md}.
+ * <p>Section numbers in this package and its subpackages refer to {@code spec/mns-open.md}.
  */
 @NullMarked
 package dev.polyqueue.api.mns.management;

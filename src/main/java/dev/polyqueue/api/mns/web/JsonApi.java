@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.web;
 
-/** What the controllers of the JSON API ({@code docs/contract/smq-json.md}) need for their mappings. */
+/** What the controllers of the JSON API ({@code spec/smq-json.md}) need for their mappings. */
 public final class JsonApi {
 
     /**

@@ -13,7 +13,7 @@ class MnsConformancePageTest {
             "mns",
             "Alibaba Cloud MNS",
             "Section 8 lists common pitfalls. Sections that start with A are acceptance checks, those with M describe the\n"
-                    + "[management API](../contract/mns-open.md), and those with J describe the [JSON API](../contract/smq-json.md).",
+                    + "[management API](../../spec/mns-open.md), and those with J describe the [JSON API](../../spec/smq-json.md).",
             "dev.polyqueue.api.mns");
 
     @Test

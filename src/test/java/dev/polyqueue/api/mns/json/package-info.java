@@ -1,4 +1,4 @@
-/** Tests of the JSON API for MNS messages. Sections are those of {@code docs/contract/smq-json.md}. */
+/** Tests of the JSON API for MNS messages. Sections are those of {@code spec/smq-json.md}. */
 @NullMarked
 package dev.polyqueue.api.mns.json;
 

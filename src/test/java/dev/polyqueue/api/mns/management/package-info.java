@@ -1,4 +1,4 @@
-/** Tests of the management API of MNS. Sections are those of {@code docs/contract/mns-open.md}. */
+/** Tests of the management API of MNS. Sections are those of {@code spec/mns-open.md}. */
 @NullMarked
 package dev.polyqueue.api.mns.management;
 

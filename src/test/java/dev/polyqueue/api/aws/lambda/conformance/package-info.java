@@ -1,2 +1,2 @@
-/** Tests of Lambda triggers through the official SDKs. Sections are those of {@code docs/contract/lambda.md}. */
+/** Tests of Lambda triggers through the official SDKs. Sections are those of {@code spec/lambda.md}. */
 package dev.polyqueue.api.aws.lambda.conformance;
