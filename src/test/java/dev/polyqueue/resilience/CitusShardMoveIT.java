@@ -24,9 +24,34 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
  * A shard moves between workers A and B during a request to a server that lists only worker C. If the transaction has
- * read the shard without holding it, Citus loses its writes: see {@code docs/development/citus-lost-write.md}.
+ * read the shard without holding it, Citus commits it and loses its writes, without an error. A receive reads and then
+ * writes, so a message could get two holders, or a dead letter could be lost. An uncommitted move lets reads through
+ * and blocks writes, so it halts the transaction at exactly that point.
  *
- * <p>An uncommitted move lets reads through and blocks writes, so it halts the transaction at exactly that point.
+ * <p>To reproduce the bug in {@code psql} (Citus 13.2, PostgreSQL 15), use a coordinator and three workers with
+ * {@code wal_level = logical}:
+ *
+ * <pre>{@code
+ * -- On the coordinator. The only shard goes to the first worker, worker-a
+ * CREATE TABLE item (id int PRIMARY KEY);
+ * SELECT create_distributed_table('item', 'id', shard_count => 1);
+ * -- On worker-c
+ * BEGIN;
+ * SELECT * FROM item WHERE id = 1;
+ * -- On the coordinator. The move does not wait for the open transaction
+ * SELECT citus_move_shard_placement(
+ *     get_shard_id_for_distribution_column('item', 1), 'worker-a', 5432, 'worker-b', 5432);
+ * -- On worker-c. Both statements succeed
+ * INSERT INTO item VALUES (1);
+ * COMMIT;
+ * -- On the coordinator. This returns 0: the row is in the old copy on worker-a, which Citus soon drops
+ * SELECT count(*) FROM item;
+ * }</pre>
+ *
+ * <p>The row is also lost with {@code shard_transfer_mode => 'block_writes'}. It survives if the transaction runs on
+ * the coordinator, worker-a or worker-b, or does not read first. It also survives if the transaction starts with
+ * {@code DELETE FROM item WHERE id = 1}, which matches nothing, because the move then waits for the commit. That is how
+ * {@code ShardHoldingTemplate} holds a shard.
  */
 @Slow
 class CitusShardMoveIT {
