@@ -13,10 +13,8 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -105,9 +103,6 @@ class PagesIT {
 
     private static final Pattern OMISSION = Pattern.compile("(?m)^(//|#) \\.\\.\\.$");
     private static final Pattern SHELL_COMMENT = Pattern.compile("(^|[\\s;&|()])#");
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("docs"));
@@ -226,75 +221,10 @@ class PagesIT {
 
     /** At the prompt of zsh, the Mac's shell, {@code #} starts no comment, so the words after it become arguments. */
     @ParameterizedTest
-    @MethodSource("pagesWithLinks")
+    @MethodSource("dev.polyqueue.docs.ProjectFiles#pages")
     void shellCommandsHaveNoComments(Path page) {
         assertThat(snippets(page).filter(snippet -> SHELL.contains(snippet.language())))
                 .allSatisfy(snippet -> assertThat(snippet.code()).doesNotContainPattern(SHELL_COMMENT));
-    }
-
-    @Test
-    void theIndexListsEveryPage() throws IOException {
-        Path index = Path.of("docs/README.md");
-        List<Path> listed = LINK.matcher(Files.readString(index))
-                .results()
-                .map(link -> target(index, link))
-                .toList();
-
-        assertThat(pages())
-                .filteredOn(page -> page.startsWith("docs") && !page.equals(index))
-                .allMatch(page -> listed.stream().anyMatch(page::startsWith));
-    }
-
-    /** Also the pages whose snippets are not tested here. */
-    static List<Path> pagesWithLinks() throws IOException {
-        try (Stream<Path> contracts = Files.list(Path.of("spec"));
-                Stream<Path> examples = Files.list(Path.of("examples"))) {
-            return Stream.of(
-                            pages().stream(),
-                            Stream.of(
-                                            "SECURITY.md",
-                                            "RELEASING.md",
-                                            "CHANGELOG.md",
-                                            "bench/results.md",
-                                            "examples/README.md")
-                                    .map(Path::of),
-                            contracts.filter(page -> page.toString().endsWith(".md")),
-                            examples.map(example -> example.resolve("README.md"))
-                                    .filter(Files::exists))
-                    .flatMap(pages -> pages)
-                    .toList();
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("pagesWithLinks")
-    void linksLeadToFilesAndHeadingsThatExist(Path page) throws IOException {
-        assertThat(LINK.matcher(prose(page)).results()).allSatisfy(link -> {
-            Path target = target(page, link);
-            assertThat(target).exists();
-            if (link.group(2) != null) {
-                assertThat(anchors(target)).as("headings of %s", target).contains(link.group(2));
-            }
-        });
-    }
-
-    private static Path target(Path page, MatchResult link) {
-        return link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-    }
-
-    /** Returns the anchors that GitHub gives a page's headings. */
-    private static List<String> anchors(Path page) throws IOException {
-        return HEADING.matcher(prose(page))
-                .results()
-                .map(heading -> heading.group(1)
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w -]", "")
-                        .replace(' ', '-'))
-                .toList();
-    }
-
-    private static String prose(Path page) throws IOException {
-        return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
     }
 
     private static void readable(Snippet snippet, org.assertj.core.api.ThrowableAssert.ThrowingCallable reading) {

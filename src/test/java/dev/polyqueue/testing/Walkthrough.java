@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * Snippets that are marked as not to be run, or that need a program that is not installed, are skipped.
  *
  * <pre>{@code
- * new Walkthrough("docs/some-page.md", TestServer.shared().url()).run();
+ * new Walkthrough("README.md", TestServer.shared().url()).run();
  * }</pre>
  */
 public final class Walkthrough {
