@@ -195,11 +195,11 @@ check_builder "the classic builder" 0
 check_builder BuildKit 1
 check "it runs under the Kubernetes manifest's limits, and uses the AOT cache with 512 MiB" pod_on_external_database
 check "so does the bundled PostgreSQL, which keeps its messages when the volume's modes are widened" pod_on_bundled_database
-check "the README's command loads its OCI sample" oci_sample
+check "the command in docs/guides/queue-files.md loads its OCI sample" oci_sample
 check "compose.embedded.yml refuses a missing queue file, loads ElasticMQ's, and is strict" embedded_queue_file
 check "the command in docs/guides/docker-compose.md passes, then fails without its dead-letter queue or with a bug" go_commands
-check "the command in docs/guides/moving-from-localstack.md" from_localstack
-check "the command in docs/guides/moving-from-elasticmq.md, with its queues" from_elasticmq
+check "the command for LocalStack in docs/guides/moving.md" from_localstack
+check "the command for ElasticMQ in docs/guides/moving.md, with its queues" from_elasticmq
 check "a compose file for LocalStack: init scripts, awslocal, an init container, a clean stop, a restart" like_localstack
 check "a compose file for LocalStack 1: the default image, where awslocal points to the AWS CLI image" like_localstack_1
 check "a compose file for ElasticMQ: -Dconfig.file, health checks, the console on 9325" like_elasticmq

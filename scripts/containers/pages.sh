@@ -76,12 +76,12 @@ is_strict() {
     grep '<Code>InvalidParameter</Code>'
 }
 
-# The README's OCI sample, saved and loaded as it says
+# The queue file guide's OCI sample, saved and loaded as it says
 oci_sample() {
   export DOCKER_BUILDKIT=1 # which built the image last
-  snippet README.md '<!-- from: examples/node-oci-consumer-groups/queues.yaml -->' >"$checkout/queues.yaml"
+  snippet docs/guides/queue-files.md '<!-- from: examples/node-oci-consumer-groups/queues.yaml -->' >"$checkout/queues.yaml"
   chmod a+r "$checkout/queues.yaml"
-  as_written "$checkout" README.md '<!-- queues-command -->' 9324 has_oci_sample
+  as_written "$checkout" docs/guides/queue-files.md '<!-- queues-command -->' 9324 has_oci_sample
   (cd "$checkout" && docker compose down --volumes)
 }
 
@@ -142,14 +142,14 @@ citus_command() {
 }
 
 from_localstack() {
-  as_written . docs/guides/moving-from-localstack.md '<!-- docker-command -->' 4566
+  as_written . docs/guides/moving.md '<!-- localstack-command -->' 4566
   remove_volume
 }
 
 from_elasticmq() {
   mkdir -p "$work/elasticmq"
   snippet docs/guides/queue-files.md '<!-- elasticmq -->' > "$work/elasticmq/elasticmq.conf"
-  as_written "$work/elasticmq" docs/guides/moving-from-elasticmq.md '<!-- docker-command -->' 9324
+  as_written "$work/elasticmq" docs/guides/moving.md '<!-- elasticmq-command -->' 9324
   grep '/uploads</QueueUrl>' "$work/queues"
   remove_volume
 }

@@ -28,7 +28,7 @@ import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The tables of {@code docs/guides/moving-from-elasticmq.md}, without a server. */
+/** The tables of {@code docs/guides/moving.md}, without a server. */
 class ElasticMqConfigurationTest {
 
     @TempDir

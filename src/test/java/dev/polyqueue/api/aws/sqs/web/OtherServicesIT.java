@@ -87,7 +87,7 @@ class OtherServicesIT {
         assumeTrue( // an older one would call Amazon
                 Walkthrough.works("python3 -c 'import boto3; assert int(boto3.__version__.split(\".\")[1]) >= 28'"),
                 "boto3 1.28 or later is not installed");
-        String recipe = Snippet.of("docs/guides/moving-from-localstack.md").stream()
+        String recipe = Snippet.of("docs/guides/moving.md").stream()
                 .map(Snippet::code)
                 .filter(code -> code.contains("export AWS_ENDPOINT_URL_SQS="))
                 .findFirst()
