@@ -77,8 +77,6 @@ class PagesIT {
             List.of("found: order 42\n", "imported: 2\n", "redriven: 2\n", "deleted: 1\n"),
             "docs/guides/sns.md",
             List.of("Hello", "its filter policy does not match"),
-            "docs/guides/moving-from-localstack.md",
-            List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
             "docs/guides/oci-queue.md",
             List.of(
                     "\"content\": \"Hello\"",
@@ -94,8 +92,10 @@ class PagesIT {
                             next: paid
                             dead letter: placed
                             """),
-            "docs/guides/moving-from-elasticmq.md",
+            "docs/guides/moving.md",
             List.of(
+                    "/000000000000/from-localstack']",
+                    "Hello\nhello/world",
                     "\"Body\": \"Hello\"",
                     "/000000000000/from-elasticmq",
                     "{\"name\":\"from-elasticmq\",\"statistics\":",
