@@ -24,7 +24,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command; see {@code bench/README.md}. */
-@Command(name = "bench/run.sh", subcommands = Starts.class, sortOptions = false, usageHelpWidth = 120)
+@Command(
+        name = "bench/run.sh",
+        subcommands = {Starts.class, Operations.class},
+        sortOptions = false,
+        usageHelpWidth = 120)
 public final class Benchmark implements Callable<Integer> {
 
     /** The contender that ratios refer to. */

@@ -67,6 +67,14 @@ final class Client implements AutoCloseable {
         return response.join().requireSuccess();
     }
 
+    /** Makes the next call connect again, before the server closes the connection as idle or after it has failed. */
+    void hangUp() {
+        if (forCalls != null) {
+            forCalls.close();
+            forCalls = null;
+        }
+    }
+
     /** Handles responses for that long. */
     void runFor(Duration duration) {
         long end = System.nanoTime() + duration.toNanos();
@@ -160,13 +168,27 @@ final class Client implements AutoCloseable {
             }
             Matcher length = CONTENT_LENGTH.matcher(text).region(0, headEnd);
             String body = text.substring(headEnd + 4);
-            if (!length.find() || body.length() == Integer.parseInt(length.group(1))) {
+            boolean chunked = text.lastIndexOf("\nTransfer-Encoding: chunked", headEnd) >= 0;
+            if (chunked
+                    ? text.endsWith("\r\n0\r\n\r\n")
+                    : !length.find() || body.length() == Integer.parseInt(length.group(1))) {
                 in.clear();
                 if (text.lastIndexOf("\nConnection: close", headEnd) >= 0) {
                     close();
                 }
-                handler.accept(new Response(Integer.parseInt(text, 9, 12, 10), body));
+                handler.accept(new Response(Integer.parseInt(text, 9, 12, 10), chunked ? joinChunks(body) : body));
             }
+        }
+
+        private static String joinChunks(String chunks) {
+            StringBuilder body = new StringBuilder();
+            for (int at = 0; at < chunks.length(); ) {
+                int start = chunks.indexOf("\r\n", at) + 2;
+                int end = start + Integer.parseInt(chunks, at, start - 2, 16);
+                body.append(chunks, start, end);
+                at = end + 2;
+            }
+            return body.toString();
         }
     }
 }

@@ -10,7 +10,7 @@ import org.apache.commons.lang3.StringUtils;
 /** The queues of MNS, through its operations on batches. The signature is not a real one. */
 final class MnsApi implements Api {
 
-    private static final String HEADERS = """
+    static final String HEADERS = """
             x-mns-version: 2015-06-06\r
             Content-Type: text/xml;charset=utf-8\r
             Authorization: MNS test:test\r
@@ -71,7 +71,7 @@ final class MnsApi implements Api {
                 .sum();
     }
 
-    private static String document(String root, String content) {
+    static String document(String root, String content) {
         return "<" + root + " xmlns=\"http://mns.aliyuncs.com/doc/v1\">" + content + "</" + root + ">";
     }
 

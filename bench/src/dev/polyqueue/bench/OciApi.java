@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  */
 record OciApi(int consumerGroups, boolean fifo) implements Api {
 
-    private static final String COMPARTMENT = "ocid1.compartment.oc1..bench";
+    static final String COMPARTMENT = "ocid1.compartment.oc1..bench";
 
     static final OciApi FIFO = new OciApi(1, true);
 
@@ -123,7 +123,7 @@ record OciApi(int consumerGroups, boolean fifo) implements Api {
                 : target + (rest.contains("?") ? "&" : "?") + "consumerGroupId=" + consumerGroup;
     }
 
-    private static Request request(String method, String target, String body) {
+    static Request request(String method, String target, String body) {
         return new Request(method, "/20210201" + target, "Content-Type: application/json\r\n", body);
     }
 }

@@ -87,6 +87,14 @@ final class Polyqueue implements Contender {
         return polyqueue;
     }
 
+    /** One server from that jar, with its bundled PostgreSQL. */
+    static Polyqueue of(String name, Path jar, String... options) {
+        Polyqueue polyqueue = of(name, 1, 0);
+        polyqueue.jar = jar;
+        polyqueue.options = options;
+        return polyqueue;
+    }
+
     @Override
     public String name() {
         return name;

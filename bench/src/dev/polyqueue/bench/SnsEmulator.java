@@ -14,6 +14,12 @@ record SnsEmulator(String name, IntFunction<List<String>> command) implements Co
             new SnsEmulator("fauxqs", port -> List.of("env", "FAUXQS_PORT=" + port, "FAUXQS_LOGGER=false", "fauxqs")),
             new SnsEmulator("moto", port -> List.of("moto_server", "--host=127.0.0.1", "--port=" + port)));
 
+    /** The moto that this Python has installed. */
+    static SnsEmulator moto(String python) {
+        return new SnsEmulator(
+                "moto", port -> List.of(python, "-m", "moto.server", "--host=127.0.0.1", "--port=" + port));
+    }
+
     @Override
     public boolean runs(Case candidate) {
         return candidate.kind() == Case.Kind.SNS || candidate.name().equals("cycle");

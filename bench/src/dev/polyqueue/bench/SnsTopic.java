@@ -80,7 +80,7 @@ record SnsTopic(String arn, Queues queues) {
         return Map.of(entry + ".key", name, entry + ".value", value);
     }
 
-    private static Request request(String action, Map<String, String> parameters) {
+    static Request request(String action, Map<String, String> parameters) {
         return new Request(
                 "POST",
                 "/",

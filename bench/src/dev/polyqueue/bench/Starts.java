@@ -163,9 +163,7 @@ final class Starts implements Callable<Integer> {
     }
 
     private void startMoto(Deployment deployment) throws Exception {
-        deployment.startServer(
-                port -> List.of(python, "-m", "moto.server", "--host=127.0.0.1", "--port=" + port),
-                SqsApi.request("ListQueues", "{}"));
+        SnsEmulator.moto(python).start(deployment);
     }
 
     /** Each server keeps running through all rounds, as a kept server does. The first round does not count. */
