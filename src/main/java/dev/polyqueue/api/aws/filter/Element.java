@@ -1,11 +1,16 @@
 package dev.polyqueue.api.aws.filter;
 
+import dev.polyqueue.api.aws.filter.MemberIndex.LargeMember;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -15,13 +20,16 @@ import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * A document, or a part of one. JSON stays text and is parsed again for each visitor, because a tree can take forty
- * times the memory. Thread-safe.
+ * A document, or a part of one. JSON stays text, because a tree can take forty times the memory. A large document is
+ * parsed once for a {@link MemberIndex}, and each visitor then parses only the members that it wants. Thread-safe.
  */
 public final class Element {
 
     /** Event Ruler's limit. The parser needs memory for each level. */
     private static final int MAX_NESTING = 1_000;
+
+    /** If a visitor wants more members of an object, one parser for all of them is faster than one for each. */
+    private static final int MAX_SEPARATE_MEMBERS = 64;
 
     /** The message's size limits names and numbers. Canonicalizing names would collect them all in a table. */
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -74,8 +82,7 @@ public final class Element {
     public static Element replacing(String json, String name, Element value) {
         return new Element(
                 (visitor, deadline) -> {
-                    try (JsonParser parser = parser(json)) {
-                        parser.nextToken();
+                    try (JsonParser parser = atValue(json)) {
                         readMembers(parser, name, visitor, deadline);
                     }
                     value.showAs(name, visitor, deadline);
@@ -106,25 +113,100 @@ public final class Element {
     }
 
     private static Optional<Element> ofJson(String json, Predicate<JsonToken> start) {
-        if (!isJson(json, start)) {
+        try (JsonParser parser = parser(json)) {
+            if (!start.test(parser.nextToken())) {
+                return Optional.empty();
+            }
+            int levels = json.length() < MemberIndex.LARGE ? 0 : MemberIndex.MAX_LEVELS;
+            MemberIndex index = MemberIndex.read(parser, levels);
+            return parser.nextToken() == null
+                    ? Optional.of(indexed(json, index, ofText(() -> atValue(json))))
+                    : Optional.empty();
+        } catch (JacksonException notJson) {
             return Optional.empty();
         }
-        return Optional.of(new Element(
+    }
+
+    /** @param open returns a new parser that is at the value */
+    private static Element ofText(Supplier<JsonParser> open) {
+        return new Element(
                 (visitor, deadline) -> {
-                    try (JsonParser parser = parser(json)) {
-                        parser.nextToken();
+                    try (JsonParser parser = open.get()) {
                         read(parser, visitor, deadline);
                     }
                 },
-                List.of()));
+                List.of());
     }
 
-    private static boolean isJson(String text, Predicate<JsonToken> start) {
-        try (JsonParser parser = parser(text)) {
-            return start.test(parser.nextToken()) && parser.skipChildren().nextToken() == null;
-        } catch (JacksonException notJson) {
-            return false;
+    /** @param whole the value that the index belongs to */
+    private static Element indexed(String json, @Nullable MemberIndex index, Element whole) {
+        if (index == null) {
+            return whole;
         }
+        Map<Integer, Map.Entry<String, Element>> large = new HashMap<>();
+        index.large()
+                .forEach((start, member) -> large.put(start, Map.entry(member.name(), ofLarge(json, start, member))));
+        return new Element(
+                (visitor, deadline) -> {
+                    Set<String> wanted = visitor.wantedMembers();
+                    int[] starts = wanted == null ? null : index.offsetsOf(wanted, MAX_SEPARATE_MEMBERS);
+                    if (starts == null) {
+                        whole.showTo(visitor, deadline);
+                        return;
+                    }
+                    for (int start : starts) {
+                        Map.Entry<String, Element> member = large.get(start);
+                        if (member == null) {
+                            showSmallMember(json, start, visitor, deadline);
+                        } else {
+                            member.getValue().showAs(member.getKey(), visitor, deadline);
+                        }
+                    }
+                },
+                List.of());
+    }
+
+    /** A long string or number is decoded once, when the first visitor wants it. */
+    private static Element ofLarge(String json, int start, LargeMember member) {
+        int end = member.end();
+        Supplier<JsonParser> open = () -> {
+            JsonParser parser = atMember(json, start, end);
+            parser.nextToken();
+            return parser;
+        };
+        if (!member.isScalar()) {
+            return indexed(json, member.index(), ofText(open));
+        }
+        SingletonSupplier<JsonScalar> value = SingletonSupplier.of(() -> {
+            try (JsonParser parser = open.get()) {
+                return value(parser);
+            }
+        });
+        return new Element((visitor, deadline) -> visitor.value(value.obtain()), List.of());
+    }
+
+    private static void showSmallMember(String json, int start, Visitor parent, FilterDeadline deadline) {
+        deadline.check();
+        try (JsonParser parser = atMember(json, start, Math.min(json.length(), start + MemberIndex.LARGE))) {
+            Visitor visitor = descend(parent, parser.currentName());
+            if (visitor != null) {
+                parser.nextToken();
+                read(parser, visitor, deadline);
+            }
+        }
+    }
+
+    private static JsonParser atValue(String json) {
+        JsonParser parser = parser(json);
+        parser.nextToken();
+        return parser;
+    }
+
+    /** A parser that is at a member's name. It can read no further than that member's value. */
+    private static JsonParser atMember(String json, int start, int end) {
+        JsonParser parser = atValue("{" + json.substring(start, end));
+        parser.nextToken();
+        return parser;
     }
 
     private static JsonParser parser(String json) {

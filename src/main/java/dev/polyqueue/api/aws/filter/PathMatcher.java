@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.filter;
 
 import dev.polyqueue.api.aws.filter.Clause.Key;
 import java.util.BitSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,11 @@ final class PathMatcher implements Visitor {
             members[child.index()] = new PathMatcher(child);
         }
         return members[child.index()];
+    }
+
+    @Override
+    public Set<String> wantedMembers() {
+        return path.childNames();
     }
 
     @Override

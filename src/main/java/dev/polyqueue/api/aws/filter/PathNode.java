@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,10 @@ final class PathNode {
     @Nullable
     PathNode child(String childName) {
         return children.get(childName);
+    }
+
+    Set<String> childNames() {
+        return children.keySet();
     }
 
     Collection<PathNode> children() {

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.filter;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,11 @@ interface Visitor {
      */
     @Nullable
     Visitor member(String name);
+
+    /** The only names for which {@link #member} can return a visitor; null if it must be asked about all. */
+    default @Nullable Set<String> wantedMembers() {
+        return null;
+    }
 
     /** @param members shows the members of an object in an array to a visitor. It must be called once */
     void item(Consumer<Visitor> members);
