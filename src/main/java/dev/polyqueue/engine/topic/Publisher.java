@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
@@ -25,6 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
@@ -65,8 +69,8 @@ public final class Publisher {
     private final Executor lookups;
 
     /**
-     * @param lookups retries a publish that contained duplicates. The retry may block, so it must not run on a writer
-     *     thread
+     * @param lookups retries a publish that contained duplicates or used an outdated topic. The retry may block, so it
+     *     must not run on a writer thread
      */
     Publisher(
             MessageService messages,
@@ -90,14 +94,19 @@ public final class Publisher {
     }
 
     /**
-     * Publishes a message to those subscriptions of a standard topic whose tag filter matches; see
-     * {@link #publish(Topic, List)}.
+     * Publishes a message to those subscriptions of a standard topic whose tag filter matches; otherwise like
+     * {@link #publish}.
      */
-    public CompletableFuture<Publication> publish(Topic topic, Publication.Draft draft) {
-        List<Subscription> wanted = topic.subscriptions().stream()
-                .filter(subscription -> subscription.wants(draft.tag()))
-                .toList();
-        return fanOut(topic, List.of(new Entry(draft, wanted))).thenApply(fanout -> fanout.publications.get(0));
+    public CompletableFuture<Publication> publishByTag(
+            Topic cached, Supplier<Topic> current, Function<Topic, Publication.Draft> message) {
+        return onCurrentTopic(cached, current, (topic, check) -> {
+            Publication.Draft draft = message.apply(topic);
+            List<Subscription> wanted = topic.subscriptions().stream()
+                    .filter(subscription -> subscription.wants(draft.tag()))
+                    .toList();
+            return fanOut(topic, check, List.of(new Entry(draft, wanted)))
+                    .thenApply(fanout -> fanout.publications.get(0));
+        });
     }
 
     /**
@@ -110,12 +119,39 @@ public final class Publisher {
      *
      * <p>Blocks only to look up subscribed queues that are not cached. The future fails with
      * {@link dev.polyqueue.engine.EngineException}.
+     *
+     * @param cached the topic as this server knows it. If it turns out to be outdated, nothing is stored
+     * @param current then reads it from the database, or throws the API's error
+     * @param messages checks the messages against the topic, and chooses their subscriptions. Called at most twice
      */
-    public CompletableFuture<List<Published>> publish(Topic topic, List<Entry> entries) {
-        if (topic.isFifo()) {
-            return publishFifo(topic, entries, new HashMap<>());
+    public CompletableFuture<List<Published>> publish(
+            Topic cached, Supplier<Topic> current, Function<Topic, List<Entry>> messages) {
+        return onCurrentTopic(cached, current, (topic, check) -> publish(topic, check, messages.apply(topic)));
+    }
+
+    /**
+     * The second attempt needs no check, because its topic was read after the request had arrived. So a topic that
+     * keeps changing cannot starve its publishers.
+     */
+    private <T> CompletableFuture<T> onCurrentTopic(
+            Topic cached,
+            Supplier<Topic> current,
+            BiFunction<Topic, @Nullable VersionCheck, CompletableFuture<T>> attempt) {
+        return attempt.apply(cached, new VersionCheck(cached))
+                .exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof TopicChangedException
+                        ? CompletableFuture.supplyAsync(() -> attempt.apply(current.get(), null), lookups)
+                                .thenCompose(Function.identity())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<List<Published>> publish(Topic topic, @Nullable VersionCheck check, List<Entry> entries) {
+        if (entries.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
         }
-        return fanOut(topic, entries)
+        if (topic.isFifo()) {
+            return publishFifo(topic, check, entries, new HashMap<>());
+        }
+        return fanOut(topic, check, entries)
                 .thenApply(fanout -> fanout.publications.stream()
                         .map(publication -> new Published(publication.id(), 0))
                         .toList());
@@ -126,16 +162,16 @@ public final class Publisher {
      * nothing, and is repeated without them. Each repetition has fewer entries, so the recursion ends.
      */
     private CompletableFuture<List<Published>> publishFifo(
-            Topic topic, List<Entry> entries, Map<DeduplicationId, Published> results) {
+            Topic topic, @Nullable VersionCheck check, List<Entry> entries, Map<DeduplicationId, Published> results) {
         Map<DeduplicationId, Entry> remaining = new LinkedHashMap<>();
         entries.forEach(entry -> remaining.putIfAbsent(deduplicationId(entry), entry));
         remaining.keySet().removeAll(results.keySet());
-        return fanOut(topic, List.copyOf(remaining.values())).thenCompose(fanout -> {
+        return fanOut(topic, check, List.copyOf(remaining.values())).thenCompose(fanout -> {
             FifoSequencing sequencing = Objects.requireNonNull(fanout.sequencing);
             results.putAll(sequencing.results());
             if (!results.keySet().containsAll(remaining.keySet())) {
                 return CompletableFuture.completedFuture(results)
-                        .thenComposeAsync(known -> publishFifo(topic, entries, known), lookups);
+                        .thenComposeAsync(known -> publishFifo(topic, null, entries, known), lookups);
             }
             List<Published> inOrder = new ArrayList<>();
             for (Entry entry : entries) {
@@ -153,14 +189,20 @@ public final class Publisher {
         return Objects.requireNonNull(entry.deduplicationId());
     }
 
-    private CompletableFuture<Fanout> fanOut(Topic topic, List<Entry> entries) {
-        return messages.onCurrentQueue(() -> new Fanout(topic, entries).publish());
+    private CompletableFuture<Fanout> fanOut(Topic topic, @Nullable VersionCheck check, List<Entry> entries) {
+        return messages.onCurrentQueue(() -> new Fanout(topic, check, entries).publish());
+    }
+
+    private static final class TopicChangedException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
     }
 
     /** One attempt to publish, using this server's cached copies of the queues. */
     private final class Fanout {
 
         private final Topic topic;
+        private final @Nullable VersionCheck check;
         private final List<Entry> entries;
         private final long now;
         private final List<Publication> publications;
@@ -183,8 +225,9 @@ public final class Publisher {
         /** The memory reserved for {@link #firstAttempts}. */
         private long firstAttemptBytes;
 
-        Fanout(Topic topic, List<Entry> entries) {
+        Fanout(Topic topic, @Nullable VersionCheck check, List<Entry> entries) {
             this.topic = topic;
+            this.check = check;
             this.entries = entries;
             this.now = clocks.now(topic.account());
             long expiresAt = now + topic.definition().retention().toMillis();
@@ -197,7 +240,12 @@ public final class Publisher {
         CompletableFuture<Fanout> publish() {
             CompletableFuture<?> committed;
             try {
-                committed = commit().thenAccept(results -> sent = results);
+                committed = commit().thenAccept(results -> {
+                    if (check != null && check.hasFailed()) {
+                        throw new TopicChangedException();
+                    }
+                    sent = results;
+                });
             } catch (RuntimeException failure) {
                 committed = CompletableFuture.failedFuture(failure);
             }
@@ -224,7 +272,7 @@ public final class Publisher {
             } finally {
                 written.close(); // the send reserves it again
             }
-            return store.add(new Add(topic.id(), stored, pushes, sequencing), toQueues, () -> {
+            return store.add(new Add(topic.id(), stored, pushes, sequencing, check), toQueues, () -> {
                 for (int i = 0; i < entries.size(); i++) {
                     attemptRunner.reportPublished(
                             topic, publications.get(i), entries.get(i).subscriptions());

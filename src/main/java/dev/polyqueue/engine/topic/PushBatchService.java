@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.message.store.JointWrite;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.End;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,12 +23,19 @@ import org.springframework.transaction.annotation.Transactional;
 class PushBatchService implements JointWrite.Writer<PushChange> {
 
     private final PushRepository repository;
+    private final TopicLoader topics;
     private final FifoTopicService fifoTopics;
     private final DiskSpace disk;
     private final LockTimeout lockTimeout;
 
-    PushBatchService(PushRepository repository, FifoTopicService fifoTopics, DiskSpace disk, LockTimeout lockTimeout) {
+    PushBatchService(
+            PushRepository repository,
+            TopicLoader topics,
+            FifoTopicService fifoTopics,
+            DiskSpace disk,
+            LockTimeout lockTimeout) {
         this.repository = repository;
+        this.topics = topics;
         this.fifoTopics = fifoTopics;
         this.disk = disk;
         this.lockTimeout = lockTimeout;
@@ -43,7 +52,11 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
 
     @Override
     public List<Boolean> write(List<PushChange> changes) {
+        decide(only(Add.class, changes).stream()
+                .flatMap(add -> Stream.ofNullable(add.check()))
+                .toList());
         fifoTopics.decide(only(Add.class, changes).stream()
+                .filter(add -> !add.isOutdated())
                 .flatMap(add -> Stream.ofNullable(add.sequencing()))
                 .toList());
         List<Add> adds = only(Add.class, changes).stream()
@@ -70,6 +83,18 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
             }
         }
         return applied;
+    }
+
+    /** One statement serves the whole batch. On Citus, only the coordinator has the topic table. */
+    private void decide(List<VersionCheck> checks) {
+        if (checks.isEmpty()) {
+            return;
+        }
+        Set<Long> ids = checks.stream().map(VersionCheck::topicId).collect(Collectors.toSet());
+        Set<TopicVersion> current = AnyNode.isAllowed()
+                ? AnyNode.suspend(() -> topics.versionsSeparately(ids))
+                : repository.topicVersions(ids);
+        checks.forEach(check -> check.compareWith(current));
     }
 
     private static <T> List<T> only(Class<T> kind, List<PushChange> changes) {

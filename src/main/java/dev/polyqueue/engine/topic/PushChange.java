@@ -22,19 +22,26 @@ sealed interface PushChange {
      * Stores pushes, possibly none, with their messages.
      *
      * @param sequencing null for a standard topic. In a FIFO topic, the change is refused if it contains duplicates
+     * @param check null if the topic is known to be current. The change is refused if the check fails
      */
     record Add(
             long topicId,
             List<Publication> publications,
             List<NewPush> pushes,
-            @Nullable FifoSequencing sequencing) implements PushChange {
+            @Nullable FifoSequencing sequencing,
+            @Nullable VersionCheck check)
+            implements PushChange {
 
         Add(long topicId, List<Publication> publications, List<NewPush> pushes) {
-            this(topicId, publications, pushes, null);
+            this(topicId, publications, pushes, null, null);
+        }
+
+        boolean isOutdated() {
+            return check != null && check.hasFailed();
         }
 
         boolean isRefused() {
-            return sequencing != null && !sequencing.isAccepted();
+            return isOutdated() || sequencing != null && !sequencing.isAccepted();
         }
 
         @Override

@@ -59,6 +59,8 @@ class PushRepository {
 
     private static final String TOPICS = "SELECT id FROM topic";
 
+    private static final String TOPIC_VERSIONS = "SELECT id, version FROM topic WHERE id = ANY (:id::int8[])";
+
     private static final String NEXT_TOPIC =
             "SELECT topic_id FROM push WHERE topic_id > :after ORDER BY topic_id LIMIT 1";
 
@@ -253,6 +255,14 @@ class PushRepository {
     /** The IDs of all topics. */
     List<Long> topics() {
         return jdbc.sql(TOPICS).query((row, n) -> row.getLong("id")).list();
+    }
+
+    /** The versions of those of the topics that still exist. */
+    Set<TopicVersion> topicVersions(Set<Long> ids) {
+        return jdbc.sql(TOPIC_VERSIONS)
+                .param("id", longs(ids, Long::longValue))
+                .query((row, n) -> new TopicVersion(row.getLong("id"), row.getLong("version")))
+                .set();
     }
 
     /** The next higher topic ID that has pushes, even if the topic was deleted. Queries every shard. */

@@ -78,7 +78,7 @@ class PushService implements MeterBinder, AutoCloseable {
         if (!toQueues.isEmpty()) {
             return messages.send(toQueues, jointly(add, committed));
         }
-        CompletableFuture<Boolean> stored = add.pushes().isEmpty() && add.sequencing() == null
+        CompletableFuture<Boolean> stored = add.pushes().isEmpty() && add.sequencing() == null && add.check() == null
                 ? CompletableFuture.completedFuture(true)
                 : memory.whileReserved(add.bytes(), () -> submit(add));
         return stored.thenApply(applied -> {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param subscriptions in code point order of their names
  * @param createdAt epoch milliseconds
  * @param modifiedAt when the definition last changed, in epoch milliseconds
+ * @param version the snapshot has all changes up to this version, and perhaps some later ones
  */
 public record Topic(
         long id,
@@ -22,7 +23,8 @@ public record Topic(
         TopicDefinition definition,
         List<Subscription> subscriptions,
         long createdAt,
-        long modifiedAt)
+        long modifiedAt,
+        long version)
         implements TopicHeader {
 
     public Topic {

@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicLoader.Snapshot;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DefinitionWeights;
@@ -38,15 +37,14 @@ public class TopicCache {
     /** A topic that outweighed the cache would be loaded for every publish. Only one such topic fits at a time. */
     private static final long MAX_WEIGHT = Math.min(DefinitionWeights.MAX_CACHED / 4 * 3, Integer.MAX_VALUE);
 
-    /** @param checked the highest value of {@link #changes} at which the snapshot was known to be current */
-    private record Copy(Snapshot snapshot, AtomicLong checked) {
+    /** @param checked the highest value of {@link #changes} at which the topic was known to be current */
+    private record Copy(Topic topic, AtomicLong checked) {
 
         Copy newer(Copy other) {
-            return other.snapshot.version() >= snapshot.version() ? other : this;
+            return other.topic.version() >= topic.version() ? other : this;
         }
 
         int weight() {
-            Topic topic = snapshot.topic();
             long bytes = DefinitionWeights.of(
                     topic.definition().attributes(), topic.definition().tags());
             for (Subscription each : topic.subscriptions()) {
@@ -113,20 +111,20 @@ public class TopicCache {
 
     /** The topic in this version or a later one; empty if it had to be read and no longer exists. */
     Optional<Topic> find(TopicVersion wanted) {
-        return atLeast(copies, wanted).map(copy -> copy.snapshot().topic());
+        return atLeast(copies, wanted).map(Copy::topic);
     }
 
     private Optional<Topic> cached(long id) {
         return Optional.ofNullable(copies.byId().getIfPresent(id))
                 .filter(copy -> copy.checked().get() == changes.get())
-                .map(copy -> copy.snapshot().topic());
+                .map(Copy::topic);
     }
 
     private Optional<Topic> current(Supplier<Optional<TopicVersion>> version) {
         Copies known = copies;
         long checked = changes.get(); // first, so that a change that the read misses still counts
         return version.get().flatMap(wanted -> atLeast(known, wanted)).map(copy -> {
-            Topic topic = copy.snapshot().topic();
+            Topic topic = copy.topic();
             copy.checked().accumulateAndGet(checked, Math::max);
             known.ids().put(topic.key(), topic.id());
             return topic;
@@ -139,15 +137,15 @@ public class TopicCache {
      */
     private Optional<Copy> atLeast(Copies known, TopicVersion wanted) {
         Copy copy = known.byId().getIfPresent(wanted.id());
-        if (copy != null && copy.snapshot().version() >= wanted.version()) {
+        if (copy != null && copy.topic().version() >= wanted.version()) {
             return Optional.of(copy);
         }
         ReentrantLock lock = locks.get(Math.floorMod(wanted.id(), LOCKS));
         if (!lock.isHeldByCurrentThread() && !TransactionSynchronizationManager.isActualTransactionActive()) {
             return Locks.holding(lock, maxWait, () -> atLeast(known, wanted));
         }
-        return loader.load(wanted.id(), copy == null ? null : copy.snapshot()).map(snapshot -> {
-            Copy loaded = new Copy(snapshot, new AtomicLong(-1));
+        return loader.load(wanted.id(), copy == null ? null : copy.topic()).map(topic -> {
+            Copy loaded = new Copy(topic, new AtomicLong(-1));
             TransactionRunner.afterCommit(() -> known.byId().asMap().merge(wanted.id(), loaded, Copy::newer));
             return loaded;
         });

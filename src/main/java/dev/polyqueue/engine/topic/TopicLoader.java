@@ -10,27 +10,28 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Reads topics and subscriptions from the database. */
 @Service
 class TopicLoader {
 
-    /** A topic with all changes up to a version, and perhaps some later ones. */
-    record Snapshot(Topic topic, long version) {}
-
     private final TopicRepository topics;
     private final SubscriptionRepository subscriptions;
+    private final PushRepository pushes;
     private final EntityManager entities;
     private final ChangeCounter changes;
 
     TopicLoader(
             TopicRepository topics,
             SubscriptionRepository subscriptions,
+            PushRepository pushes,
             EntityManager entities,
             ChangeCounter changes) {
         this.topics = topics;
         this.subscriptions = subscriptions;
+        this.pushes = pushes;
         this.entities = entities;
         this.changes = changes;
     }
@@ -45,25 +46,31 @@ class TopicLoader {
         return topics.findVersion(id);
     }
 
+    /** The current versions of those of the topics that still exist, read in a new transaction. */
+    @Transactional(readOnly = true, propagation = Propagation.REQUIRES_NEW)
+    Set<TopicVersion> versionsSeparately(Set<Long> ids) {
+        return pushes.topicVersions(ids);
+    }
+
     /**
      * Reads a topic. Its version is read first, so a change that the later statements miss has a higher one.
      *
      * @param known an earlier result. Only the subscriptions that have changed since are read
      */
     @Transactional(readOnly = true)
-    Optional<Snapshot> load(long id, @Nullable Snapshot known) {
+    Optional<Topic> load(long id, @Nullable Topic known) {
         return topics.findById(id).map(this::detach).map(row -> {
             Map<String, Subscription> byName = new TreeMap<>();
             if (known != null) {
                 Set<Long> remaining = subscriptions.findIds(id);
-                known.topic().subscriptions().stream()
+                known.subscriptions().stream()
                         .filter(each -> remaining.contains(each.id()))
                         .forEach(each -> byName.put(each.name(), each));
             }
             subscriptions
                     .findByTopicIdAndVersionGreaterThan(id, known == null ? -1 : known.version())
                     .forEach(each -> byName.put(each.name(), detach(each)));
-            return new Snapshot(row.with(List.copyOf(byName.values())), row.version());
+            return row.with(List.copyOf(byName.values()));
         });
     }
 

@@ -13,6 +13,6 @@ record TopicRow(long id, TopicKey key, TopicDefinition definition, long createdA
         implements TopicHeader {
 
     Topic with(List<Subscription> subscriptions) {
-        return new Topic(id, key, definition, subscriptions, createdAt, modifiedAt);
+        return new Topic(id, key, definition, subscriptions, createdAt, modifiedAt, version);
     }
 }

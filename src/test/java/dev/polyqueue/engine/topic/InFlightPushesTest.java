@@ -147,6 +147,7 @@ class InFlightPushesTest {
                 new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
                 List.of(subscription),
                 0,
+                0,
                 0);
         Publication publication =
                 new Publication(5, 0, 1, new Publication.Draft(new byte[0], Attributes.NONE, null, ""));

@@ -158,7 +158,8 @@ class PushIT {
         TopicFixture.get(server.bean(Publisher.class)
                 .publish(
                         topic,
-                        List.of(
+                        () -> topic,
+                        any -> List.of(
                                 new Entry(draft("1"), all),
                                 new Entry(draft("2"), all.subList(1, 2)),
                                 new Entry(draft("3"), List.of()),

@@ -8,7 +8,6 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription.Definition;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicLoader.Snapshot;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DefinitionWeights;
 import java.time.Duration;
@@ -27,13 +26,13 @@ class TopicCacheTest {
         Subscription large = new Subscription(
                 1, "s", Endpoint.external("x".repeat(MIB)), "PLAIN", new Definition(RetrySchedule.BACKOFF, null), 0, 0);
         int count = (int) (DefinitionWeights.MAX_CACHED / MIB) + 1;
-        Topic topic = new Topic(1, key, TopicFixture.DEFINITION, Collections.nCopies(count, large), 0, 0);
+        Topic topic = new Topic(1, key, TopicFixture.DEFINITION, Collections.nCopies(count, large), 0, 0, 0);
         AtomicInteger loads = new AtomicInteger();
         TopicLoader loader = mock();
         when(loader.version(key)).thenReturn(Optional.of(new TopicVersion(1, 0)));
         when(loader.load(1, null)).thenAnswer(call -> {
             loads.incrementAndGet();
-            return Optional.of(new Snapshot(topic, 0));
+            return Optional.of(topic);
         });
         Duration timeout = Duration.ofSeconds(1);
         TopicCache cache = new TopicCache(loader, new DatabaseTimeouts(timeout, timeout, timeout));

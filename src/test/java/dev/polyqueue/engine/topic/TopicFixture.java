@@ -96,9 +96,11 @@ final class TopicFixture {
     Publication publish(Topic topic, String body, @Nullable String tag) {
         Attributes attributes = new Attributes(List.of(Attribute.text("k", "STRING", "v")), Map.of("trace", "7"));
         return get(server.bean(Publisher.class)
-                .publish(
+                .publishByTag(
                         topics.findCached(topic.key()).orElseThrow(),
-                        new Publication.Draft(body.getBytes(StandardCharsets.UTF_8), attributes, tag, "http://here")));
+                        () -> topics.find(topic.key()).orElseThrow(),
+                        any -> new Publication.Draft(
+                                body.getBytes(StandardCharsets.UTF_8), attributes, tag, "http://here")));
     }
 
     /** Stores pushes as a publish would, but does not start them. */

@@ -147,6 +147,7 @@ class PushMetricsTest {
                 new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
                 List.of(subscription),
                 0,
+                0,
                 0);
         there.put(topic.key(), topic);
         return new Push(

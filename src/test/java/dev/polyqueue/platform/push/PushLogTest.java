@@ -127,6 +127,7 @@ class PushLogTest {
                 new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
                 List.of(subscription),
                 0,
+                0,
                 0);
         Publication publication =
                 new Publication(id, 0, 1, new Publication.Draft(new byte[] {1}, Attributes.NONE, null, "http://x"));

@@ -117,10 +117,13 @@ public class MnsTopicService {
     /** @param origin the server's URL, for the links in pushed messages */
     public CompletableFuture<PublishMessageResponse> publish(
             Topic topic, PublishMessageRequest request, String origin) {
-        MessageContent content = request.content().checkSize(topic.definition().maximumMessageSize());
+        MessageContent content = request.content();
         String tag = StringUtils.hasLength(request.messageTag()) ? request.messageTag() : null;
         return publisher
-                .publish(topic, new Publication.Draft(content.body(), content.attributes(), tag, origin))
+                .publishByTag(topic, () -> topics.find(topic.key()).orElseThrow(MnsErrors::noTopic), current -> {
+                    content.checkSize(current.definition().maximumMessageSize());
+                    return new Publication.Draft(content.body(), content.attributes(), tag, origin);
+                })
                 .thenApply(published -> new PublishMessageResponse(
                         Ids.ofMessage(published.id()),
                         Digest.of(content.body()),

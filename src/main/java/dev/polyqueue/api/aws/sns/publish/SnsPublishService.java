@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Service;
@@ -64,14 +66,19 @@ public class SnsPublishService {
         if (phoneNumber != null && request.topicArn() == null && request.targetArn() == null) {
             return CompletableFuture.completedFuture(sms.publish(phoneNumber, request, caller));
         }
-        Topic topic = target(request, caller);
-        return publish(topic, List.of(MessageRules.check(topic, request, caller)))
+        String parameter = request.topicArn() != null ? "TopicArn" : "TargetArn";
+        String arn = target(request);
+        return publish(
+                        finder.find(arn, parameter, caller),
+                        () -> finder.findWhole(arn, parameter, caller),
+                        topic -> List.of(MessageRules.check(topic, request, caller)))
                 .thenApply(results -> results.get(0));
     }
 
     /**
      * Publishes a message from the console, and completes with its message ID.
      *
+     * @param topic was read from the database for this request
      * @throws AwsException if the message is not valid for the topic
      */
     public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
@@ -95,13 +102,13 @@ public class SnsPublishService {
                 attributes,
                 message.messageGroup(),
                 message.deduplicationId());
-        return publish(topic, List.of(MessageRules.check(topic, request, null, origin)))
+        return publish(topic, () -> topic, same -> List.of(MessageRules.check(topic, request, null, origin)))
                 .thenApply(results -> results.get(0).messageId());
     }
 
-    private Topic target(PublishRequest request, AwsCaller caller) {
+    private static String target(PublishRequest request) {
         if (request.topicArn() != null) {
-            return finder.find(request.topicArn(), "TopicArn", caller);
+            return request.topicArn();
         }
         String target = request.targetArn();
         if (target == null) {
@@ -112,7 +119,7 @@ public class SnsPublishService {
                 .isPresent()) {
             throw SnsError.NO_PLATFORM_ENDPOINT.exception();
         }
-        return finder.find(target, "TargetArn", caller);
+        return target;
     }
 
     /**
@@ -120,29 +127,32 @@ public class SnsPublishService {
      * fault.
      */
     CompletableFuture<PublishBatchResult> publishBatch(PublishBatchRequest request, AwsCaller caller) {
-        Topic topic = finder.find(request.topicArn(), "TopicArn", caller);
+        Topic cached = finder.find(request.topicArn(), "TopicArn", caller);
         List<PublishBatchRequestEntry> entries = request.publishBatchRequestEntries();
-        checkBatch(topic, entries);
-        List<String> ids = new ArrayList<>();
-        List<SnsMessage> messages = new ArrayList<>();
+        List<Integer> accepted = new ArrayList<>();
         List<BatchResultErrorEntry> failed = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
-            PublishBatchRequestEntry entry = entries.get(i);
-            SnsMessage message = MessageRules.check(topic, entry, caller);
             try {
                 caller.entries().check(i);
-                ids.add(entry.id());
-                messages.add(message);
+                accepted.add(i);
             } catch (AwsException injected) {
-                failed.add(BatchResultErrorEntry.of(entry.id(), injected));
+                failed.add(BatchResultErrorEntry.of(entries.get(i).id(), injected));
             }
         }
-        return publish(topic, messages).thenApply(results -> {
+        Supplier<Topic> current = () -> finder.findWhole(request.topicArn(), "TopicArn", caller);
+        Function<Topic, List<SnsMessage>> messages = topic -> {
+            checkBatch(topic, entries);
+            List<SnsMessage> all = entries.stream()
+                    .map(entry -> MessageRules.check(topic, entry, caller))
+                    .toList();
+            return accepted.stream().map(all::get).toList();
+        };
+        return publish(cached, current, messages).thenApply(results -> {
             caller.entries().completed(entries.size(), failed);
             return new PublishBatchResult(
                     IntStream.range(0, results.size())
                             .mapToObj(i -> new PublishBatchResult.Entry(
-                                    ids.get(i),
+                                    entries.get(accepted.get(i)).id(),
                                     results.get(i).messageId(),
                                     results.get(i).sequenceNumber()))
                             .toList(),
@@ -174,22 +184,22 @@ public class SnsPublishService {
         }
     }
 
-    private CompletableFuture<List<PublishResult>> publish(Topic topic, List<SnsMessage> messages) {
-        if (messages.isEmpty()) {
-            return CompletableFuture.completedFuture(List.of());
-        }
+    private CompletableFuture<List<PublishResult>> publish(
+            Topic cached, Supplier<Topic> current, Function<Topic, List<SnsMessage>> messages) {
+        return publisher
+                .publish(cached, current, topic -> entries(topic, messages.apply(topic)))
+                .thenApply(all -> all.stream().map(each -> result(cached, each)).toList());
+    }
+
+    private List<Publisher.Entry> entries(Topic topic, List<SnsMessage> messages) {
         List<List<Subscription>> subscribers =
                 Subscribers.of(topic, messages, new FilterDeadline(settings.filterTimeout()));
         for (int i = 0; i < messages.size(); i++) {
             attributeWarning.check(topic, messages.get(i), subscribers.get(i));
         }
-        return publisher
-                .publish(
-                        topic,
-                        IntStream.range(0, messages.size())
-                                .mapToObj(i -> entry(topic, messages.get(i), subscribers.get(i)))
-                                .toList())
-                .thenApply(all -> all.stream().map(each -> result(topic, each)).toList());
+        return IntStream.range(0, messages.size())
+                .mapToObj(i -> entry(topic, messages.get(i), subscribers.get(i)))
+                .toList();
     }
 
     private static Publisher.Entry entry(Topic topic, SnsMessage message, List<Subscription> subscribers) {

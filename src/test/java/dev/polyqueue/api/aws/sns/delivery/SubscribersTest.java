@@ -37,6 +37,7 @@ class SubscribersTest {
             new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
             List.of(one, two),
             0,
+            0,
             0);
 
     @Test
