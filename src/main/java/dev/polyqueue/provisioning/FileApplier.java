@@ -62,7 +62,7 @@ record FileApplier(List<ApiSection> apis, GivenFiles given, Contents contents, E
         Problems problems = new Problems();
         Reconciler reconciler = new Reconciler(changes, log::info, log::warn);
         DefinitionLimit limit = engine.beans().getBean(DefinitionLimit.class);
-        // One change, because each one makes every server reload all functions
+        // One change, because each one makes every server visit all functions
         engine.beans().getBean(FunctionService.class).asOneChange(() -> {
             limit.exempting(() -> contents.declarations().forEach(each -> each.apply(engine, reconciler, problems)));
             problems.throwIfAny(QueueFiles.SETTING, given.describe());

@@ -72,7 +72,7 @@ class StartsTogetherIT {
         FunctionRegistry registry = other.bean(FunctionRegistry.class);
         await().until(() -> registry.current().mappings().size() == 1);
         AtomicInteger calls = new AtomicInteger();
-        registry.onChange(functions -> {
+        registry.onChange((functions, affected) -> {
             if (functions.mappings().isEmpty() && calls.incrementAndGet() == 1) {
                 throw new IllegalStateException("injected");
             }

@@ -1,10 +1,14 @@
 package dev.polyqueue.resilience;
 
+import static dev.polyqueue.resilience.RawCalls.MAPPINGS;
 import static dev.polyqueue.resilience.RawCalls.element;
 import static dev.polyqueue.resilience.RawCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.Functions;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
@@ -16,11 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.hibernate.SessionFactory;
 import org.hibernate.stat.Statistics;
 import org.junit.jupiter.api.Test;
 
-/** What a request loads does not grow with the neighbors of its subscription, or with an account's deletions. */
+/** What a request loads does not grow with the neighbors of its resource, or with an account's deletions. */
 @UsesExclusiveServer
 class LoadedRowsIT {
 
@@ -82,6 +87,100 @@ class LoadedRowsIT {
         assertThat(loads("Subscription", () -> ok(publish))).isBetween(1L, 2L);
         assertThat(ok(calls.mns("/queues/crowded/messages"))).contains("news");
         ok(calls.mns("/topics/crowded").DELETE());
+    }
+
+    @Test
+    void aMappingIsReadAndChangedByItselfAndARefreshReadsOnlyTheChanges() {
+        ok(calls.sqs("CreateQueue&QueueName=mapped"));
+        List<String> neighbors = IntStream.range(0, NEIGHBORS)
+                .mapToObj(i -> createMapping("neighbor" + i))
+                .toList();
+        FunctionRegistry registry = server.bean(FunctionRegistry.class);
+
+        try {
+            assertThat(loads("Mapping", () -> {
+                        String own = MAPPINGS + "/" + createMapping("own");
+                        ok(calls.request(own));
+                        ok(calls.post(own, "").PUT(BodyPublishers.ofString("{\"BatchSize\": 3}")));
+                        assertThat(batchSizes(registry)).containsOnlyOnce(3).hasSize(NEIGHBORS + 1);
+                        ok(calls.request(own).DELETE());
+                        assertThat(batchSizes(registry)).containsOnly(10).hasSize(NEIGHBORS);
+                    }))
+                    .isBetween(1L, 12L);
+
+            registry.refresh();
+            assertThat(loads("Mapping", () -> {
+                        server.database().jdbc().update("""
+                                UPDATE event_source_mapping SET batch_size = 4 WHERE function_name = 'neighbor0';
+                                DELETE FROM event_source_mapping WHERE function_name = 'neighbor1'""");
+                        registry.refresh();
+                    }))
+                    .isOne();
+            assertThat(batchSizes(registry)).containsOnlyOnce(4).hasSize(NEIGHBORS - 1);
+        } finally {
+            neighbors.forEach(id -> Http.send(calls.request(MAPPINGS + "/" + id).DELETE()));
+        }
+    }
+
+    /** Otherwise its first messages would go to the default endpoint. */
+    @Test
+    void aNewMappingSeesTheFunctionThatAnotherServerHasJustDeclared() {
+        ok(calls.sqs("CreateQueue&QueueName=mapped"));
+        FunctionRegistry registry = server.bean(FunctionRegistry.class);
+        registry.refresh();
+
+        server.withoutJobs(() -> {
+            server.database().jdbc().update("""
+                    INSERT INTO remote_function (account, region, name, concurrency, allow_empty_answer, attached)
+                    VALUES ('000000000000', 'us-east-1', 'elsewhere', 7, false, false)""");
+            String mapping = createMapping("elsewhere");
+            Functions known = registry.current();
+            server.database().jdbc().update("DELETE FROM remote_function WHERE name = 'elsewhere'");
+            ok(calls.request(MAPPINGS + "/" + mapping).DELETE());
+            registry.refresh();
+
+            FunctionKey key = new FunctionKey("000000000000", "us-east-1", "elsewhere");
+            assertThat(known.definition(key).concurrency()).isEqualTo(7);
+            assertThat(registry.current().byKey()).doesNotContainKey(key);
+        });
+    }
+
+    private String createMapping(String function) {
+        return StringUtils.substringBetween(ok(calls.post(MAPPINGS, """
+                {"EventSourceArn": "arn:aws:sqs:us-east-1:000000000000:mapped", "FunctionName": "%s", "Enabled": false}
+                """.formatted(function))), "\"UUID\":\"", "\"");
+    }
+
+    private static List<Integer> batchSizes(FunctionRegistry registry) {
+        return registry.current().mappings().stream()
+                .filter(mapping -> mapping.queue().name().equals("mapped"))
+                .map(mapping -> mapping.definition().batchSize())
+                .toList();
+    }
+
+    @Test
+    void anOciQueueIsReadAndChangedByItselfAndAListingReadsOnlyTheChanges() {
+        IntStream.range(0, NEIGHBORS).forEach(i -> createOciQueue("crowded", "neighbor" + i));
+        String list = "/queues?compartmentId=crowded";
+        List<String> neighbors = ids(list);
+
+        assertThat(loads("Queue", () -> {
+                    String own = createOciQueue("crowded", "own");
+                    oci.get("/queues/" + own).ok();
+                    oci.put("/queues/" + own, "{\"displayName\": \"renamed\"}").accepted();
+                    assertThat(ids(list + "&displayName=renamed")).containsExactly(own);
+                }))
+                .isBetween(1L, 8L);
+
+        server.withoutJobs(() -> {
+            server.database().jdbc().update("""
+                    UPDATE queue SET version = version + 1, attributes = attributes || '{"displayName": "elsewhere"}'
+                    WHERE name = split_part(?, '.', 5)""", neighbors.get(0));
+            assertThat(ids(list + "&displayName=elsewhere"))
+                    .as("a change that nothing has announced")
+                    .containsExactly(neighbors.get(0));
+        });
+        ids(list).forEach(id -> oci.delete("/queues/" + id).accepted());
     }
 
     @Test

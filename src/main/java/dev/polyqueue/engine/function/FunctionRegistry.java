@@ -1,13 +1,21 @@
 package dev.polyqueue.engine.function;
 
 import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.engine.function.FunctionLoader.Snapshot;
 import dev.polyqueue.engine.queue.QueueListener;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
@@ -20,8 +28,8 @@ public class FunctionRegistry implements QueueListener {
     private static final Logger log = LoggerFactory.getLogger(FunctionRegistry.class);
 
     private final FunctionLoader loader;
-    private final List<Consumer<Functions>> listeners = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Functions known;
+    private final List<BiConsumer<Functions, Predicate<UUID>>> listeners = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Snapshot known;
 
     FunctionRegistry(FunctionLoader loader) {
         this.loader = loader;
@@ -32,16 +40,18 @@ public class FunctionRegistry implements QueueListener {
      * Changes of other servers show within a second.
      */
     public Functions current() {
-        Functions functions = known;
-        return functions != null ? functions : loader.load();
+        Snapshot snapshot = known;
+        return (snapshot != null ? snapshot : loader.load(Snapshot.EMPTY)).functions();
     }
 
     /**
      * Registers a listener, while the server starts. It is called once the server runs, and after any function, mapping
      * or queue may have changed, even if {@link Functions} has not: the queue of a mapping may have been created anew.
      * Calls come one at a time and outside of transactions, and may read the database. If one throws, it is repeated.
+     *
+     * @param listener also gets a test for the IDs of the mappings that may be affected
      */
-    public void onChange(Consumer<Functions> listener) {
+    public void onChange(BiConsumer<Functions, Predicate<UUID>> listener) {
         listeners.add(listener);
     }
 
@@ -50,8 +60,17 @@ public class FunctionRegistry implements QueueListener {
      * transaction.
      */
     public void refresh() {
+        ifAvailable(this::someChanged);
+    }
+
+    /** Like {@link #refresh()}, after a change to one mapping that is not attached. It reads no other mapping. */
+    void refresh(UUID mapping) {
+        ifAvailable(() -> mappingChanged(mapping));
+    }
+
+    private static void ifAvailable(Runnable refresh) {
         try {
-            someChanged();
+            refresh.run();
         } catch (StoreUnavailableException unavailable) {
             log.debug("Changes to functions will take effect when the database is available again", unavailable);
         }
@@ -59,8 +78,27 @@ public class FunctionRegistry implements QueueListener {
 
     @Override
     public synchronized void someChanged() {
-        Functions functions = loader.load();
-        known = functions;
-        listeners.forEach(listener -> listener.accept(functions));
+        adopt(loader.load(Objects.requireNonNullElse(known, Snapshot.EMPTY)), id -> true);
+    }
+
+    private synchronized void mappingChanged(UUID id) {
+        Optional.ofNullable(known)
+                .flatMap(before -> loader.loadMapping(before.functions(), id).map(before::with))
+                .ifPresentOrElse(after -> adopt(after, id::equals), this::someChanged);
+    }
+
+    private void adopt(Snapshot snapshot, Predicate<UUID> affected) {
+        known = snapshot;
+        listeners.forEach(listener -> listener.accept(snapshot.functions(), affected));
+    }
+
+    /** A restored database may repeat versions. This runs before the refresh that follows the event. */
+    @EventListener(DatabaseReplacedEvent.class)
+    @Order(0)
+    synchronized void forgetVersions() {
+        Snapshot before = known;
+        if (before != null) {
+            known = Snapshot.EMPTY.with(before.functions());
+        }
     }
 }

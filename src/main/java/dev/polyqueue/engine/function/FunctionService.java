@@ -104,7 +104,8 @@ public class FunctionService {
 
     /** @throws MappingExistsException if the queue and the function have a mapping */
     public EventSourceMapping createMapping(QueueKey queue, MappingDefinition definition) {
-        return change(() -> Optional.of(insert(queue, definition, false))).orElseThrow();
+        return changeOneMapping(() -> Optional.of(insert(queue, definition, false)))
+                .orElseThrow();
     }
 
     /**
@@ -114,7 +115,7 @@ public class FunctionService {
      * @throws MappingExistsException if the queue has a mapping to the new function
      */
     public Optional<EventSourceMapping> changeMapping(UUID id, UnaryOperator<MappingDefinition> change) {
-        return change(() -> mappings.findForUpdateById(id).map(entity -> {
+        return changeOneMapping(() -> mappings.findForUpdateById(id).map(entity -> {
             EventSourceMapping before = entity.toMapping();
             MappingDefinition definition = change.apply(before.definition());
             if (!definition.functionName().equals(before.definition().functionName())) {
@@ -127,7 +128,7 @@ public class FunctionService {
 
     /** Deletes a mapping, with its function if both are attached. Returns what it was; empty if it did not exist. */
     public Optional<EventSourceMapping> deleteMapping(UUID id) {
-        return change(() -> mappings.findForUpdateById(id).map(entity -> {
+        return changeOneMapping(() -> mappings.findForUpdateById(id).map(entity -> {
             EventSourceMapping mapping = entity.toMapping();
             mappings.delete(entity);
             if (mapping.attached()) {
@@ -170,7 +171,7 @@ public class FunctionService {
     }
 
     /**
-     * Runs many changes, and announces them only at the end, because each announcement reloads all functions and
+     * Runs many changes, and announces them only at the end, because an announcement may visit all functions and
      * mappings. Each change still has its own transaction.
      */
     public void asOneChange(Runnable work) {
@@ -185,18 +186,18 @@ public class FunctionService {
         } finally {
             unannounced.remove();
             if (changed.get()) {
-                announce();
+                announce(registry::refresh);
             }
         }
     }
 
-    private void announce() {
+    private void announce(Runnable refresh) {
         AtomicBoolean later = unannounced.get();
         if (later != null) {
             later.set(true);
         } else {
             wakeupNotifier.notifyQueuesChanged();
-            registry.refresh();
+            refresh.run();
         }
     }
 
@@ -219,9 +220,23 @@ public class FunctionService {
         });
     }
 
-    /** @param statements run in one transaction; they return empty if they have changed nothing */
     private <T> Optional<T> change(Supplier<Optional<T>> statements) {
-        Optional<T> changed = transactions.call(() -> {
+        Optional<T> changed = commit(statements);
+        changed.ifPresent(any -> announce(registry::refresh));
+        return changed;
+    }
+
+    /** An attached mapping comes and goes with its function, so it is never the only change. */
+    private Optional<EventSourceMapping> changeOneMapping(Supplier<Optional<EventSourceMapping>> statements) {
+        Optional<EventSourceMapping> changed = commit(statements);
+        changed.ifPresent(
+                mapping -> announce(mapping.attached() ? registry::refresh : () -> registry.refresh(mapping.id())));
+        return changed;
+    }
+
+    /** @param statements run in one transaction; they return empty if they have changed nothing */
+    private <T> Optional<T> commit(Supplier<Optional<T>> statements) {
+        return transactions.call(() -> {
             Optional<T> result = statements.get();
             if (result.isPresent()) {
                 mappings.flush();
@@ -230,10 +245,6 @@ public class FunctionService {
             }
             return result;
         });
-        if (changed.isPresent()) {
-            announce();
-        }
-        return changed;
     }
 
     private Instant now(QueueKey queue) {

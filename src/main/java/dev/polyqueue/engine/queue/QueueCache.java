@@ -1,9 +1,15 @@
 package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.citus.AnyNode;
+import dev.polyqueue.engine.queue.QueueRepository.Listed;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DefinitionCache;
 import dev.polyqueue.engine.transaction.DefinitionWeights;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -47,6 +53,24 @@ public class QueueCache {
     /** The queue, from the cache if possible. */
     public Optional<Queue> find(QueueKey key) {
         return cache.cached(key).or(() -> cache.load(key, () -> read(key)));
+    }
+
+    /** The queues of a page that still exist, in its order. Reads only those whose version is not cached. */
+    List<Queue> findAll(QueueListing listing, List<Listed> page) {
+        Map<Long, Queue> byId = new HashMap<>();
+        List<Long> missing = new ArrayList<>();
+        for (Listed listed : page) {
+            cache.cached(new QueueKey(listing.provider(), listing.account(), listing.region(), listed.name()))
+                    .filter(queue -> queue.id() == listed.id() && queue.version() == listed.version())
+                    .ifPresentOrElse(queue -> byId.put(queue.id(), queue), () -> missing.add(listed.id()));
+        }
+        if (!missing.isEmpty()) {
+            cache.loadAll(Queue::key, () -> loader.findAll(missing)).forEach(queue -> byId.put(queue.id(), queue));
+        }
+        return page.stream()
+                .map(listed -> byId.get(listed.id()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private Optional<Queue> read(QueueKey key) {

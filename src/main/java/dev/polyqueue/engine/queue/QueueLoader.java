@@ -94,7 +94,8 @@ public class QueueLoader {
         }
     }
 
-    private List<Queue> findAll(List<Long> ids) {
+    /** Must be called in a transaction. */
+    List<Queue> findAll(List<Long> ids) {
         return repository.findByIdInOrderByQueueKeyName(ids).stream()
                 .map(this::detach)
                 .toList();

@@ -72,18 +72,19 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
             """)
     List<QueueVersion> findWithReceiveLimit(List<Provider> providers);
 
-    /** Lists the IDs of one page of queues, sorted by name. */
+    record Listed(long id, long version, String name) {}
+
+    /** Lists one page of queues, sorted by name, without their definitions. */
     @Query("""
-            select q.id from QueueEntity q
+            select q.id, q.version, q.queueKey.name from QueueEntity q
             where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.region = :region
               and q.queueKey.name > :after and q.queueKey.name >= :prefix and locate(:prefix, q.queueKey.name) = 1
             order by q.queueKey.name
             """)
-    List<Long> findPageOfIds(
-            Provider provider, String account, String region, String after, String prefix, Limit limit);
+    List<Listed> findPage(Provider provider, String account, String region, String after, String prefix, Limit limit);
 
     /**
-     * Like {@link #findPageOfIds}, but lists the names.
+     * Like {@link #findPage}, but lists the names.
      *
      * @param deadLetterQueue only queues with this dead-letter queue, or null for all
      */

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.queue.QueueRepository.Listed;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
@@ -291,17 +292,20 @@ public class QueueService {
         remaining.values().forEach(queue -> listeners.forEach(listener -> listener.deleted(queue)));
     }
 
-    /** Loads a page of queues with their definitions, which can be large. Prefer {@link #listNames}. */
+    /**
+     * A page of queues as they are in the database now. It loads the definitions that are not cached, which can be
+     * large, so prefer {@link #listNames}.
+     */
     @Transactional(readOnly = true)
     public List<Queue> list(QueueListing listing) {
-        List<Long> ids = repository.findPageOfIds(
+        List<Listed> page = repository.findPage(
                 listing.provider(),
                 listing.account(),
                 listing.region(),
                 Objects.requireNonNullElse(listing.after(), ""),
                 listing.prefix(),
                 Limit.of(listing.limit()));
-        return ids.isEmpty() ? List.of() : detach(repository.findByIdInOrderByQueueKeyName(ids));
+        return cache.findAll(listing, page);
     }
 
     /** Reads only the names of a page of queues. */

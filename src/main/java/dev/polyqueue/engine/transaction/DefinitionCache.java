@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.transaction;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,9 +43,15 @@ public final class DefinitionCache<K, V> {
 
     /** Reads a value, even if one is cached, and caches it. */
     public Optional<V> load(K key, Supplier<Optional<V>> reader) {
+        return loadAll(value -> key, () -> reader.get().stream().toList()).stream()
+                .findFirst();
+    }
+
+    /** Like {@link #load}, for several values. */
+    public List<V> loadAll(Function<V, K> keyOf, Supplier<List<V>> reader) {
         long before = evictions.get();
-        Optional<V> found = reader.get();
-        found.ifPresent(value -> TransactionRunner.afterCommit(() -> store(key, value, before)));
+        List<V> found = reader.get();
+        TransactionRunner.afterCommit(() -> found.forEach(value -> store(keyOf.apply(value), value, before)));
         return found;
     }
 

@@ -40,7 +40,7 @@ public class EndpointResolver {
     private static final String EMULATOR_PATH = "/functions/function" + INVOCATIONS;
 
     /** The lowest declared concurrency of each URL, and the functions from which it was computed. */
-    private record Limits(Functions functions, Map<String, Integer> byUrl) {}
+    private record Limits(Map<FunctionKey, RemoteFunction> functions, Map<String, Integer> byUrl) {}
 
     private final FunctionRegistry registry;
     private final LambdaSettings settings;
@@ -100,10 +100,10 @@ public class EndpointResolver {
                         : endpoint + "/2015-03-31/functions/" + function.name() + INVOCATIONS);
     }
 
-    @SuppressWarnings("ReferenceEquality") // the registry makes a new object for each change
+    @SuppressWarnings("ReferenceEquality") // the registry makes a new map for each change to a function
     private Map<String, Integer> limits(Functions functions) {
         Limits known = limits;
-        if (known != null && known.functions() == functions) {
+        if (known != null && known.functions() == functions.byKey()) {
             return known.byUrl();
         }
         Map<String, Integer> byUrl = new HashMap<>();
@@ -114,7 +114,7 @@ public class EndpointResolver {
                         .ifPresent(url -> byUrl.merge(url, declared, Math::min));
             }
         }
-        limits = new Limits(functions, byUrl);
+        limits = new Limits(functions.byKey(), byUrl);
         return byUrl;
     }
 }

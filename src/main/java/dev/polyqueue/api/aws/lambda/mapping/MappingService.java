@@ -47,7 +47,7 @@ import org.springframework.stereotype.Service;
 @Service
 public class MappingService {
 
-    /** Every server holds each mapping in memory and polls for it, and reads them all again after any change. */
+    /** Every server holds each mapping in memory and polls for it. */
     private static final int MAX_MAPPINGS = 1_000;
 
     private static final int PAGE_SIZE = 100;

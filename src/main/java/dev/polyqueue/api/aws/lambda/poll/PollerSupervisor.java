@@ -34,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -74,7 +75,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
     /** Pollers that have been stopped, and may still have invocations to settle. */
     private final List<Poller> stopping = new ArrayList<>();
 
-    private Set<UUID> withoutEndpoint = Set.of();
+    private final Set<UUID> withoutEndpoint = new HashSet<>();
     private boolean started;
     private boolean skippedUpdate;
     private boolean closed;
@@ -139,24 +140,25 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
         return skippedUpdate;
     }
 
-    private synchronized void update(Functions functions) {
+    private synchronized void update(Functions functions, Predicate<UUID> affected) {
         if (!started) {
             skippedUpdate = true;
             return;
         }
-        Map<UUID, Trigger> wanted = closed ? Map.of() : triggers(functions);
-        List.copyOf(running.keySet()).stream()
-                .filter(id -> !wanted.containsKey(id))
+        Map<UUID, Trigger> wanted = closed ? Map.of() : triggers(functions, affected);
+        running.keySet().stream()
+                .filter(id -> affected.test(id) && !wanted.containsKey(id))
+                .toList()
                 .forEach(this::stop);
         wanted.values().forEach(this::start);
         stopping.removeIf(poller -> !poller.isReceiving() && poller.isFinished());
     }
 
-    private Map<UUID, Trigger> triggers(Functions functions) {
+    private Map<UUID, Trigger> triggers(Functions functions, Predicate<UUID> affected) {
         Map<UUID, Trigger> triggers = new HashMap<>();
         Set<UUID> lacking = new HashSet<>();
         for (EventSourceMapping mapping : functions.mappings()) {
-            if (mapping.definition().enabled()) {
+            if (affected.test(mapping.id()) && mapping.definition().enabled()) {
                 Optional<Endpoint> endpoint = endpoints.find(mapping.function());
                 if (endpoint.isPresent()) {
                     triggers.put(mapping.id(), new Trigger(mapping, endpoint.get()));
@@ -169,7 +171,8 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
                 }
             }
         }
-        withoutEndpoint = lacking;
+        withoutEndpoint.removeIf(affected);
+        withoutEndpoint.addAll(lacking);
         return triggers;
     }
 
