@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
 # Runs the static checks for everything except Java:
 #   Prettier               JavaScript, TypeScript, CSS and HTML
-#   TypeScript             the console
-#   ESLint                 the console and our Swagger UI extensions
+#   TypeScript             the console and the Node client's source
+#   ESLint                 the console, our Swagger UI extensions, and the Node client with its tests
 #   Ruff                   Python
+#   mypy                   the Python client's source
 #   ShellCheck             shell scripts
 #
 #   scripts/lint.sh [--fix] [server URL]
 #
 # --fix formats the code and applies Ruff's safe fixes first. The console's response types are generated from the
 # documents in openapi/. While you are changing a controller, pass a running server's URL to use its documents instead.
-# Needs Node 20.19 or later, and the programs in scripts/linters.txt.
+# Needs Node 20.19 or later, the programs in scripts/linters.txt, and mypy and pytest from scripts/requirements.txt.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tools=$PWD/scripts/console
@@ -30,6 +31,8 @@ for argument; do
 done
 
 command -v npm > /dev/null || fail 'Cannot find npm. Install Node 20.19 or later.'
+python3 -c 'import mypy, pytest' 2> /dev/null ||
+  fail 'Cannot find mypy or pytest. Activate a virtual environment, and run: pip install -r scripts/requirements.txt'
 while IFS='=' read -r program _ version; do
   command -v "$program" > /dev/null || fail "Cannot find $program. Install version $version, for example with:
   micromamba create -n polyqueue-lint -c conda-forge --file scripts/linters.txt && micromamba activate polyqueue-lint"
@@ -59,6 +62,10 @@ check_console_types() {
 
 lint_pages() {
   (cd src/main/resources && eslint --config "$tools/eslint.config.js" --max-warnings 0 static/console swagger-ui)
+}
+
+lint_node_client() {
+  (cd clients/node && eslint --config "$tools/node-client/eslint.config.js" --max-warnings 0 .)
 }
 
 # Prints the files that end in .sh or start with a shell's shebang, including new ones that Git does not ignore
@@ -95,9 +102,12 @@ if $fix; then # whatever these cannot fix, the checks report
 fi
 
 check Prettier run_prettier --check
-check TypeScript check_console_types
-check ESLint lint_pages
+check 'TypeScript (console)' check_console_types
+check 'TypeScript (Node client)' node "$tools/node-client/check-types.js"
+check 'ESLint (console)' lint_pages
+check 'ESLint (Node client)' lint_node_client
 check 'Ruff check' ruff check --quiet
 check 'Ruff format' ruff format --quiet --check
+check mypy python3 -m mypy --config-file scripts/mypy.toml --no-error-summary
 check ShellCheck lint_shell_scripts
 [[ -z $failed ]] || fail "These checks failed: $failed. To fix formatting, run scripts/lint.sh --fix."

@@ -174,7 +174,7 @@
             <configuration>
               <compileSourceRoots>${project.basedir}/src/resolver/java</compileSourceRoots>
               <implicit>none</implicit>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>--patch-module=java.base=${project.basedir}/src/resolver/stubs</arg>
               </compilerArgs>
             </configuration>
@@ -185,6 +185,42 @@
   </build>
 
   <profiles>
+    <!-- Adds NullAway. Error Prone's other checks run in the server's build, which compiles this code too -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <!-- exempt until it passes. Add no other file -->
+        <nullaway.exempt>junit/PolyqueueTestListener</nullaway.exempt>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.polyqueue -XepExcludedPaths:.*/dev/polyqueue/(${nullaway.exempt})\.java</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>2.42.0</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.3</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Adds what Maven Central requires, for scripts/release.sh -->
     <profile>
       <id>release</id>
