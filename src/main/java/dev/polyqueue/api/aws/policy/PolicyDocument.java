@@ -2,12 +2,12 @@ package dev.polyqueue.api.aws.policy;
 
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.protocol.Json;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A policy whose statements AddPermission and RemovePermission edit. The rest of the document stays as it is. */
 public final class PolicyDocument {
@@ -15,27 +15,21 @@ public final class PolicyDocument {
     private static final String STATEMENT = "Statement";
     private static final String LABEL = "Sid";
 
-    private final Map<String, @Nullable Object> document = new LinkedHashMap<>();
-    private final List<@Nullable Object> statements = new ArrayList<>();
+    private final ObjectNode document;
+    private final ArrayNode statements;
 
     /** @throws tools.jackson.core.JacksonException if the text is not JSON */
     public PolicyDocument(String json) {
-        if (Json.read(json) instanceof Map<?, ?> members) {
-            members.forEach((name, value) -> document.put((String) name, value));
-        }
-        Object content = document.get(STATEMENT);
-        if (content instanceof List<?> list) {
-            statements.addAll(list);
-        } else if (content != null) { // one statement needs no list around it
-            statements.add(content);
-        }
+        PolicyElement policy = PolicyElement.parse(json);
+        List<PolicyElement> existing = policy.get(STATEMENT).items();
+        document = policy.value() instanceof ObjectNode members ? members : JsonNodeFactory.instance.objectNode();
+        statements = document.putArray(STATEMENT);
+        existing.forEach(statement -> statements.add(statement.value()));
     }
 
     /** A policy without statements. */
     public static PolicyDocument empty(String id) {
-        PolicyDocument policy = new PolicyDocument("{\"Version\":\"2008-10-17\"}");
-        policy.document.put("Id", id);
-        return policy;
+        return new PolicyDocument("{\"Version\":\"2008-10-17\",\"Id\":" + Json.write(id) + "}");
     }
 
     /** The number of statements. */
@@ -43,13 +37,8 @@ public final class PolicyDocument {
         return statements.size();
     }
 
-    /** Whether there are statements, and each is a JSON object. */
-    public boolean hasStatements() {
-        return !statements.isEmpty() && statements.stream().allMatch(Map.class::isInstance);
-    }
-
     public boolean has(String label) {
-        return statements.stream().anyMatch(statement -> hasLabel(statement, label));
+        return statements.valueStream().anyMatch(statement -> hasLabel(statement, label));
     }
 
     /**
@@ -62,29 +51,24 @@ public final class PolicyDocument {
                 .map(account -> new Arn(resource.partition(), "iam", "", account, "root").toString())
                 .toList();
         String prefix = resource.service().toUpperCase(Locale.ROOT) + ":";
-        Map<String, Object> statement = new LinkedHashMap<>();
-        statement.put(LABEL, label);
-        statement.put("Effect", "Allow");
-        statement.put("Principal", Map.of("AWS", oneOrAll(principals)));
-        statement.put(
-                "Action",
-                oneOrAll(actions.stream().map(action -> prefix + action).toList()));
-        statement.put("Resource", resource.toString());
-        statements.add(statement);
+        List<String> names = actions.stream().map(action -> prefix + action).toList();
+        ObjectNode statement = statements.addObject().put(LABEL, label).put("Effect", "Allow");
+        statement.putObject("Principal").putPOJO("AWS", oneOrAll(principals));
+        statement.putPOJO("Action", oneOrAll(names)).put("Resource", resource.toString());
     }
 
     /** Removes the statements with a label; false if there is none. */
     public boolean remove(String label) {
-        return statements.removeIf(statement -> hasLabel(statement, label));
+        int before = size();
+        return statements.removeIf(statement -> hasLabel(statement, label)).size() < before;
     }
 
     public String toJson() {
-        document.put(STATEMENT, statements);
         return Json.write(document);
     }
 
-    private static boolean hasLabel(@Nullable Object statement, String label) {
-        return statement instanceof Map<?, ?> members && label.equals(members.get(LABEL));
+    private static boolean hasLabel(JsonNode statement, String label) {
+        return label.equals(statement.path(LABEL).stringValue(null));
     }
 
     private static Object oneOrAll(List<String> values) {

@@ -2,7 +2,6 @@ package dev.polyqueue.api.aws.policy;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.platform.http.IpNetwork;
 import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.http.TreeBudget;
@@ -10,15 +9,12 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -31,7 +27,7 @@ public final class ResourcePolicy {
             .maximumWeight(MAX_CACHED_BYTES)
             .<String, ResourcePolicy>weigher(
                     (json, policy) -> 2 * json.length() + JsonBody.countTokens(json) * TreeBudget.NODE_BYTES)
-            .build(json -> new ResourcePolicy(Json.read(json)));
+            .build(json -> new ResourcePolicy(PolicyElement.parse(json)));
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
 
     /** The region in a service principal such as {@code sns.eu-south-2.amazonaws.com}. */
@@ -43,16 +39,12 @@ public final class ResourcePolicy {
                     + "(IfExists)?",
             Pattern.CASE_INSENSITIVE);
 
-    private final List<Map<?, ?>> statements = new ArrayList<>();
+    private final List<PolicyElement> statements;
 
-    private ResourcePolicy(@Nullable Object document) {
-        Object content = document instanceof Map<?, ?> policy ? policy.get("Statement") : null;
-        for (Object statement :
-                content instanceof List<?> list ? list : List.of(Objects.requireNonNullElse(content, ""))) {
-            if (statement instanceof Map<?, ?> members && hasEffect(members)) {
-                statements.add(members);
-            }
-        }
+    private ResourcePolicy(PolicyElement policy) {
+        statements = policy.get("Statement").items().stream()
+                .filter(ResourcePolicy::hasEffect)
+                .toList();
     }
 
     /**
@@ -60,25 +52,23 @@ public final class ResourcePolicy {
      * section 3.6). An empty {@code NotPrincipal} or a malformed {@code NotResource} matches everything, so such a
      * statement may deny, but not allow.
      */
-    private static boolean hasEffect(Map<?, ?> statement) {
-        Object principals = elementOrNegation(statement, "Principal");
-        Object resources = elementOrNegation(statement, "Resource");
-        if (principals == null || resources == null) {
+    private static boolean hasEffect(PolicyElement statement) {
+        PolicyElement principals = statement.getOrNegation("Principal");
+        PolicyElement resources = statement.getOrNegation("Resource");
+        if (!principals.exists() || !resources.exists()) {
             return false;
         }
-        boolean namesPrincipals = !(principals instanceof Map<?, ?> kinds)
-                || kinds.values().stream().anyMatch(ids -> !texts(ids).isEmpty());
-        boolean namesResources =
-                texts(resources).stream().anyMatch(text -> text.equals("*") || text.startsWith("arn:"));
+        boolean namesPrincipals = !principals.value().isObject()
+                || principals.members().stream().anyMatch(ids -> !ids.items().isEmpty());
         boolean isComplete = namesPrincipals
-                && namesResources
-                && elementOrNegation(statement, "Action") != null
+                && texts(resources).anyMatch(text -> text.equals("*") || text.startsWith("arn:"))
+                && statement.getOrNegation("Action").exists()
                 && Conditions.areWellFormed(statement.get("Condition"));
-        return isComplete && "Allow".equals(statement.get("Effect")) || "Deny".equals(statement.get("Effect"));
+        return isComplete && isEffect(statement, "Allow") || isEffect(statement, "Deny");
     }
 
-    private static @Nullable Object elementOrNegation(Map<?, ?> statement, String element) {
-        return statement.get(statement.containsKey(element) ? element : "Not" + element);
+    private static boolean isEffect(PolicyElement statement, String effect) {
+        return effect.equals(statement.get("Effect").value().stringValue(null));
     }
 
     /** Parses a policy. The result is cached, because every request to a queue needs its policy. */
@@ -93,9 +83,9 @@ public final class ResourcePolicy {
 
     public Decision decide(Requester request) {
         Decision decision = Decision.NONE;
-        for (Map<?, ?> statement : statements) {
+        for (PolicyElement statement : statements) {
             if (applies(statement, request)) {
-                if ("Deny".equals(statement.get("Effect"))) {
+                if (isEffect(statement, "Deny")) {
                     return Decision.DENY;
                 }
                 decision = Decision.ALLOW;
@@ -104,37 +94,32 @@ public final class ResourcePolicy {
         return decision;
     }
 
-    private static boolean applies(Map<?, ?> statement, Requester request) {
+    private static boolean applies(PolicyElement statement, Requester request) {
         return selects(statement, "Action", action -> matches(action, request.action(), true))
                 && selectsPrincipal(statement, request)
                 && selects(statement, "Resource", arn -> matches(resolved(arn, request), request.resource(), false))
-                && (!(statement.get("Condition") instanceof Map<?, ?> conditions)
-                        || Conditions.hold(conditions, request));
+                && Conditions.hold(statement.get("Condition"), request);
     }
 
     /** Whether an element of a statement, or its negation such as {@code NotAction}, matches the request. */
-    private static boolean selects(Map<?, ?> statement, String element, Predicate<String> test) {
-        Object values = statement.get(element);
-        return values != null
-                ? texts(values).stream().anyMatch(test)
-                : texts(statement.get("Not" + element)).stream().noneMatch(test);
+    private static boolean selects(PolicyElement statement, String element, Predicate<String> test) {
+        PolicyElement values = statement.getOrNegation(element);
+        return texts(values).anyMatch(test) == values.name().equals(element);
     }
 
-    private static boolean selectsPrincipal(Map<?, ?> statement, Requester request) {
-        Object principals = elementOrNegation(statement, "Principal");
-        Map<?, ?> kinds = principals instanceof Map<?, ?> byKind ? byKind : Collections.singletonMap("AWS", principals);
-        boolean named = texts(kinds.get("AWS")).stream().anyMatch(principal -> isPrincipal(principal, request))
-                || request.isService()
-                        && texts(kinds.get("Service")).stream().anyMatch(service -> isService(service, request));
-        return named == statement.containsKey("Principal");
+    private static boolean selectsPrincipal(PolicyElement statement, Requester request) {
+        PolicyElement principals = statement.getOrNegation("Principal");
+        PolicyElement accounts = principals.value().isObject() ? principals.get("AWS") : principals;
+        boolean named = texts(accounts).anyMatch(principal -> isPrincipal(principal, request))
+                || request.isService() && texts(principals.get("Service")).anyMatch(name -> isService(name, request));
+        return named == principals.name().equals("Principal");
     }
 
-    /** The values of an element, which is either one string or a list. */
-    static List<String> texts(@Nullable Object values) {
-        if (values instanceof List<?> list) {
-            return list.stream().map(String::valueOf).toList();
-        }
-        return values == null ? List.of() : List.of(String.valueOf(values));
+    /** The values of an element. Those that are not strings count as their JSON. */
+    private static Stream<String> texts(PolicyElement values) {
+        return values.items().stream()
+                .map(PolicyElement::value)
+                .map(value -> value.isContainer() || value.isNull() ? value.toString() : value.asString());
     }
 
     /** Any region counts, because a template's resources are moved to the server's region. */
@@ -206,37 +191,29 @@ public final class ResourcePolicy {
 
         private Conditions() {}
 
-        static boolean areWellFormed(@Nullable Object conditions) {
-            return conditions == null
-                    || conditions instanceof Map<?, ?> operators
-                            && operators.entrySet().stream().allMatch(Conditions::isWellFormed);
+        static boolean areWellFormed(PolicyElement conditions) {
+            return (!conditions.exists() || conditions.value().isObject())
+                    && conditions.members().stream().allMatch(Conditions::isWellFormed);
         }
 
-        private static boolean isWellFormed(Map.Entry<?, ?> operator) {
-            return isOperator(String.valueOf(operator.getKey())) && operator.getValue() instanceof Map;
+        private static boolean isWellFormed(PolicyElement operator) {
+            return isOperator(operator.name()) && operator.value().isObject();
         }
 
         /** Whether all conditions hold. A comparison with a malformed value is false. */
-        static boolean hold(Map<?, ?> conditions, Requester request) {
-            return conditions.entrySet().stream()
+        static boolean hold(PolicyElement conditions, Requester request) {
+            return conditions.members().stream()
                     .filter(Conditions::isWellFormed) // only a Deny can have malformed ones
-                    .allMatch(operator -> ((Map<?, ?>) operator.getValue())
-                            .entrySet().stream()
-                                    .allMatch(key -> holds(
-                                            lower(operator.getKey()),
-                                            request.conditionKeys().apply(lower(key.getKey())),
-                                            texts(key.getValue()).stream()
-                                                    .map(value -> resolved(value, request))
-                                                    .toList())));
+                    .allMatch(operator -> operator.members().stream()
+                            .allMatch(key -> holds(
+                                    operator.name().toLowerCase(Locale.ROOT),
+                                    request.conditionKeys().apply(key.name().toLowerCase(Locale.ROOT)),
+                                    texts(key).map(value -> resolved(value, request)))));
         }
 
-        private static String lower(Object text) {
-            return String.valueOf(text).toLowerCase(Locale.ROOT);
-        }
-
-        private static boolean holds(String operator, @Nullable String actual, List<String> values) {
+        private static boolean holds(String operator, @Nullable String actual, Stream<String> values) {
             if (operator.equals("null")) {
-                return values.stream().anyMatch(value -> Boolean.parseBoolean(value) == (actual == null));
+                return values.anyMatch(value -> Boolean.parseBoolean(value) == (actual == null));
             }
             boolean negated = operator.contains("not");
             if (actual == null) {
@@ -246,7 +223,7 @@ public final class ResourcePolicy {
             }
             String comparison = operator.substring(operator.indexOf(':') + 1);
             String plain = StringUtils.delete(StringUtils.delete(comparison, IF_EXISTS), "not");
-            return values.stream().anyMatch(value -> compare(plain, actual, value)) != negated;
+            return values.anyMatch(value -> compare(plain, actual, value)) != negated;
         }
 
         private static boolean compare(String comparison, String actual, String value) {

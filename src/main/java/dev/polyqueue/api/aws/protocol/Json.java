@@ -16,6 +16,7 @@ import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -33,6 +34,10 @@ public final class Json {
 
     private static final JsonMapper TREES = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+    private static final JsonMapper TREES_WITHOUT_NULLS = TREES.rebuild()
+            .disable(JsonNodeFeature.READ_NULL_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private Json() {}
@@ -56,13 +61,20 @@ public final class Json {
     }
 
     /**
-     * Like {@link #read(String)}, but refuses an object with two members of the same name.
+     * Like {@link #read(String)}, but returns a tree, and takes additional features.
      *
      * @throws tools.jackson.core.JacksonException as {@link #read(String)}
      */
-    public static @Nullable Object readStrictly(String text) {
+    public static JsonNode readTreeWithoutNulls(String text, StreamReadFeature... features) {
         checkLength(text.length());
-        return document(JsonBody.open(text, StreamReadFeature.STRICT_DUPLICATE_DETECTION));
+        try (JsonParser parser = JsonBody.open(text, features)) {
+            first(parser);
+            JsonNode tree = TREES_WITHOUT_NULLS.readValue(parser, JsonNode.class);
+            checkEnd(parser);
+            return tree;
+        } catch (NumberFormatException hugeExponent) {
+            throw new StreamReadException(null, "number out of range", hugeExponent);
+        }
     }
 
     /**
@@ -115,7 +127,7 @@ public final class Json {
         }
     }
 
-    /** Writes a value of the types that {@link #read(String)} returns, without whitespace. */
+    /** Writes a tree, or a value of the types that {@link #read(String)} returns, without whitespace. */
     public static String write(@Nullable Object value) {
         return JsonMapper.shared().writeValueAsString(value);
     }

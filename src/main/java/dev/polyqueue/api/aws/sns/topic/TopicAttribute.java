@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns.topic;
 
 import dev.polyqueue.api.aws.Limits;
-import dev.polyqueue.api.aws.policy.PolicyDocument;
+import dev.polyqueue.api.aws.policy.PolicyElement;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
 import dev.polyqueue.api.aws.sns.SnsError;
@@ -150,10 +150,7 @@ final class TopicAttribute {
     }
 
     static String policy(String value) {
-        TopicPolicyRules.check(object(TopicAttributes.POLICY, value));
-        if (!new PolicyDocument(value).hasStatements()) {
-            throw invalid(TopicAttributes.POLICY, "must have statements");
-        }
+        TopicPolicyRules.check(PolicyElement.of(object(TopicAttributes.POLICY, value)));
         return value;
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sns.topic;
 
+import dev.polyqueue.api.aws.policy.PolicyElement;
 import dev.polyqueue.api.aws.sns.SnsError;
 import java.util.HashSet;
 import java.util.List;
@@ -36,32 +37,30 @@ final class TopicPolicyRules {
         return ACTIONS.contains(action.toLowerCase(Locale.ROOT));
     }
 
-    static void check(JsonNode policy) {
+    static void check(PolicyElement policy) {
+        List<PolicyElement> statements = policy.get("Statement").items();
         Set<String> ids = new HashSet<>();
-        for (JsonNode statement : oneOrMany(policy.path("Statement"))) {
-            if (!ids.add(statement.path("Sid").asString(""))) {
+        for (PolicyElement statement : statements) {
+            if (!ids.add(statement.get("Sid").value().asString(""))) {
                 throw SnsError.invalidAttribute("Every policy statement must have a unique ID");
             }
-            if (!oneOrMany(statement.path("Action")).stream().allMatch(action -> isInScope(action.asString("")))) {
+            if (!statement.get("Action").items().stream().allMatch(TopicPolicyRules::isInScope)) {
                 throw SnsError.invalidAttribute("Policy statement action out of service scope!");
             }
-            if (oneOrMany(statement.path("Resource")).size() > 1) {
+            if (statement.get("Resource").items().size() > 1) {
                 throw SnsError.invalidAttribute("Policy statement must apply to a single resource!");
             }
+        }
+        if (statements.isEmpty() || !statements.stream().map(PolicyElement::value).allMatch(JsonNode::isObject)) {
+            throw SnsError.invalidAttribute("Policy: must have statements");
         }
     }
 
     /** A bare {@code *} is accepted, because no report shows that SNS refuses it. */
-    private static boolean isInScope(String action) {
+    private static boolean isInScope(PolicyElement element) {
+        String action = element.value().asString("");
         return action.equals("*")
                 || (action.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
                         && isTopicAction(action.substring(PREFIX.length())));
-    }
-
-    private static List<JsonNode> oneOrMany(JsonNode value) {
-        if (value.isMissingNode()) {
-            return List.of();
-        }
-        return value.isArray() ? List.copyOf(value.values()) : List.of(value);
     }
 }

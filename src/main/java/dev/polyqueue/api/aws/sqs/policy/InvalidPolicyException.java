@@ -1,6 +1,8 @@
 package dev.polyqueue.api.aws.sqs.policy;
 
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.policy.PolicyElement;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -9,13 +11,15 @@ import java.util.List;
  */
 public final class InvalidPolicyException extends AwsException {
 
-    private final List<String> path;
+    private final List<String> path = new ArrayList<>();
     private final String rule;
 
     /** @param rule the violated rule, such as {@code must be a string} */
-    InvalidPolicyException(AwsException error, List<String> path, String rule) {
+    InvalidPolicyException(AwsException error, PolicyElement element, String rule) {
         super(error);
-        this.path = path;
+        for (PolicyElement step = element; step.parent() != null; step = step.parent()) {
+            path.add(0, step.name());
+        }
         this.rule = rule;
     }
 

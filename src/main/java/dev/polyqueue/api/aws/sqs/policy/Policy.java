@@ -3,22 +3,20 @@ package dev.polyqueue.api.aws.sqs.policy;
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
 import dev.polyqueue.api.aws.action.SqsPermissions;
-import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.policy.PolicyElement;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.platform.http.JsonBody;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.apache.commons.lang3.StringUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Checks access policies by the IAM grammar for resource-based policies, with the limits and the permissions of SQS
@@ -48,231 +46,191 @@ public final class Policy {
             "NotResource",
             "Condition");
 
-    private static final Pattern ACTION = Pattern.compile("\\*|[a-z0-9-]+:[a-z0-9*?]+", CASE_INSENSITIVE);
+    private static final Predicate<String> ACTION =
+            Pattern.compile("\\*|[a-z0-9-]+:[a-z0-9*?]+", CASE_INSENSITIVE).asMatchPredicate();
 
     /** Everyone, an account, an ARN, or the unique ID that the service shows for a deleted user or role. */
-    private static final Pattern AWS_PRINCIPAL =
-            Pattern.compile("\\*|\\d{12}|arn:[a-z-]+:(iam|sts)::\\d{12}:[^*]+|A[A-Z0-9]{15,}");
+    private static final Predicate<String> AWS_PRINCIPAL = Pattern.compile(
+                    "\\*|\\d{12}|arn:[a-z-]+:(iam|sts)::\\d{12}:[^*]+|A[A-Z0-9]{15,}")
+            .asMatchPredicate();
 
-    private static final Pattern SERVICE_PRINCIPAL = Pattern.compile("\\*|[\\w-]+(\\.[\\w-]+)+");
+    private static final Predicate<String> SERVICE_PRINCIPAL =
+            Pattern.compile("\\*|[\\w-]+(\\.[\\w-]+)+").asMatchPredicate();
 
     private Policy() {}
 
     /** @throws InvalidPolicyException if the service refuses the policy */
     public static void check(String json) {
-        Element policy = Element.parse(json);
-        policy.checkNames(ELEMENTS);
-        policy.find("Version")
-                .ifPresent(version -> version.checkText(
-                        Set.of("2008-10-17", "2012-10-17")::contains, "must be 2012-10-17 or 2008-10-17"));
-        policy.find("Id").ifPresent(Element::text);
+        PolicyElement policy = parse(json);
+        checkNames(policy, ELEMENTS);
+        checkText(
+                policy.get("Version"),
+                Set.of("2008-10-17", "2012-10-17")::contains,
+                "must be 2012-10-17 or 2008-10-17");
+        checkIsText(policy.get("Id"));
         // IAM does not count white space between the elements
         if (Json.write(policy.value()).getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-            throw policy.refused(
-                    SqsError.POLICY_TOO_LONG.exception(), "must not be longer than " + MAX_BYTES + " bytes");
+            throw new InvalidPolicyException(
+                    SqsError.POLICY_TOO_LONG.exception(), policy, "must not be longer than " + MAX_BYTES + " bytes");
         }
-        Element statements = policy.get("Statement");
-        checkNumber(statements, statements.requiredItems().size(), "statements", DOCUMENT, MAX_STATEMENTS);
+        PolicyElement statements = required(policy, "Statement");
+        checkNumber(statements, requiredItems(statements).size(), "statements", DOCUMENT, MAX_STATEMENTS);
         statements.items().forEach(Policy::checkStatement);
     }
 
-    private static void checkStatement(Element statement) {
-        statement.checkNames(STATEMENT_ELEMENTS);
-        statement.find("Sid").ifPresent(Element::text);
-        statement.get("Effect").checkText(Set.of("Allow", "Deny")::contains, "must be Allow or Deny");
-        statement.findOrNegation("Principal").ifPresent(Policy::checkPrincipals);
-        checkActions(statement
-                .findOrNegation("Action")
-                .orElseThrow(() -> statement.invalid("requires either Action or NotAction")));
-        statement.findOrNegation("Resource").ifPresent(Policy::checkResources);
-        statement.find("Condition").ifPresent(Policy::checkConditions);
+    private static PolicyElement parse(String json) {
+        try {
+            return PolicyElement.parse(json, StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+        } catch (JacksonException notJson) {
+            PolicyElement policy = PolicyElement.of(MissingNode.getInstance());
+            throw invalid(policy, "is not valid JSON: " + JsonBody.syntaxError(notJson));
+        }
     }
 
-    private static void checkPrincipals(Element principals) {
-        if ("*".equals(principals.value())) {
+    private static void checkStatement(PolicyElement statement) {
+        checkNames(statement, STATEMENT_ELEMENTS);
+        checkIsText(statement.get("Sid"));
+        checkText(required(statement, "Effect"), Set.of("Allow", "Deny")::contains, "must be Allow or Deny");
+        checkPrincipals(either(statement, "Principal"));
+        PolicyElement actions = either(statement, "Action");
+        if (!actions.exists()) {
+            throw invalid(statement, "requires either Action or NotAction");
+        }
+        checkActions(actions);
+        checkResources(either(statement, "Resource"));
+        checkConditions(statement.get("Condition"));
+    }
+
+    private static void checkPrincipals(PolicyElement principals) {
+        if ("*".equals(principals.value().stringValue(null))) {
             return;
         }
-        principals.checkNames(List.of("AWS", "Service", "Federated", "CanonicalUser"));
-        int number = 0;
-        for (Element kind : principals.members().values()) {
-            number += kind.items().size();
-        }
+        checkNames(principals, List.of("AWS", "Service", "Federated", "CanonicalUser"));
+        List<PolicyElement> kinds = principals.members();
+        int number = kinds.stream().mapToInt(kind -> kind.items().size()).sum();
         checkNumber(principals, number, "principals", STATEMENT, MAX_PRINCIPALS);
-        principals
-                .members()
-                .forEach((kind, ids) -> ids.items().forEach(id -> {
-                    switch (kind) {
-                        case "AWS" ->
-                            id.checkText(
-                                    matches(AWS_PRINCIPAL),
-                                    "must be *, 12 digits, or the ARN of an account, a user or a role");
-                        case "Service" ->
-                            id.checkText(
-                                    matches(SERVICE_PRINCIPAL), "must be a service name such as sns.amazonaws.com");
-                        default -> id.text();
-                    }
-                }));
+        for (PolicyElement kind : kinds) {
+            for (PolicyElement id : kind.items()) {
+                switch (kind.name()) {
+                    case "AWS" ->
+                        checkText(
+                                id, AWS_PRINCIPAL, "must be *, 12 digits, or the ARN of an account, a user or a role");
+                    case "Service" ->
+                        checkText(id, SERVICE_PRINCIPAL, "must be a service name such as sns.amazonaws.com");
+                    default -> checkIsText(id);
+                }
+            }
+        }
     }
 
-    private static void checkActions(Element actions) {
-        long ofSqs =
-                actions.requiredItems().stream().filter(Policy::isSqsAction).count();
+    private static void checkActions(PolicyElement actions) {
+        List<PolicyElement> items = requiredItems(actions);
+        items.forEach(Policy::checkIsText);
+        long ofSqs = items.stream().filter(Policy::isSqsAction).count();
         checkNumber(actions, Math.toIntExact(ofSqs), "actions", STATEMENT, MAX_ACTIONS);
-        for (Element action : actions.items()) {
-            action.checkText(matches(ACTION), "must be * or an action such as sqs:SendMessage");
-            if (!isSqsAction(action)) {
-                continue;
-            }
-            String name = action.text().substring(action.text().indexOf(':') + 1);
-            if (!name.contains("*") && !name.contains("?") && !SqsPermissions.isPermission(name)) {
-                throw action.refused(
+        for (PolicyElement action : items) {
+            checkText(action, ACTION, "must be * or an action such as sqs:SendMessage");
+            String name = StringUtils.substringAfter(action.value().stringValue(), ':');
+            if (isSqsAction(action) && StringUtils.containsNone(name, "*?") && !SqsPermissions.isPermission(name)) {
+                throw new InvalidPolicyException(
                         SqsError.ACTION_NOT_KNOWN.exception(name),
+                        action,
                         "must be one of " + String.join(", ", SqsPermissions.GRANTABLE) + ", "
                                 + String.join(", ", SqsPermissions.OWNER_ONLY) + ", not \"" + name + "\"");
             }
         }
     }
 
-    private static boolean isSqsAction(Element action) {
-        return action.text().regionMatches(true, 0, "sqs:", 0, "sqs:".length());
+    private static boolean isSqsAction(PolicyElement action) {
+        return action.value().stringValue().regionMatches(true, 0, "sqs:", 0, "sqs:".length());
     }
 
     /** The policy may name another queue as the resource, so that several queues can have the same document. */
-    private static void checkResources(Element resources) {
+    private static void checkResources(PolicyElement resources) {
         if (resources.items().size() > 1) {
-            throw resources.invalid("must be a single queue; add a statement for each of the others");
+            throw invalid(resources, "must be a single queue; add a statement for each of the others");
         }
-        resources.items().forEach(Element::text);
+        resources.items().forEach(Policy::checkIsText);
     }
 
-    private static void checkConditions(Element conditions) {
-        int number = 0;
-        for (Element operator : conditions.members().values()) {
-            number += operator.members().size();
-        }
+    private static void checkConditions(PolicyElement conditions) {
+        List<PolicyElement> operators = members(conditions);
+        int number = operators.stream().mapToInt(keys -> members(keys).size()).sum();
         checkNumber(conditions, number, "conditions", STATEMENT, MAX_CONDITIONS);
-        conditions.members().forEach((operator, keys) -> {
-            if (!ResourcePolicy.isOperator(operator)) {
-                throw keys.invalid("is not a condition operator, such as StringEquals, ArnLike or Bool");
+        for (PolicyElement operator : operators) {
+            if (!ResourcePolicy.isOperator(operator.name())) {
+                throw invalid(operator, "is not a condition operator, such as StringEquals, ArnLike or Bool");
             }
-            for (Element values : keys.members().values()) {
-                for (Element value : values.items()) {
-                    if (value.value() == null || value.value() instanceof Map || value.value() instanceof List) {
-                        throw value.invalid("must be a string, a number or a boolean");
+            for (PolicyElement key : operator.members()) {
+                for (PolicyElement item : key.items()) {
+                    if (item.value().isNull() || item.value().isContainer()) {
+                        throw invalid(item, "must be a string, a number or a boolean");
                     }
                 }
             }
-        });
+        }
     }
 
-    private static void checkNumber(Element element, int number, String what, String where, int max) {
+    private static void checkNumber(PolicyElement element, int number, String what, String where, int max) {
         if (number > max) {
-            throw element.refused(
+            throw new InvalidPolicyException(
                     SqsError.POLICY_OVER_LIMIT.exception(number, what, where, max),
+                    element,
                     "must have at most " + max + " " + what + ", not " + number);
         }
     }
 
-    private static Predicate<String> matches(Pattern pattern) {
-        return pattern.asMatchPredicate();
+    private static List<PolicyElement> members(PolicyElement element) {
+        if (element.exists() && !element.value().isObject()) {
+            throw invalid(element, "must be an object");
+        }
+        return element.members();
     }
 
-    /**
-     * A value in a policy, and the path to it. Methods that read a value of a certain type throw an
-     * {@link InvalidPolicyException} if the value has another type.
-     */
-    private record Element(List<String> path, @Nullable Object value) {
-
-        static Element parse(String json) {
-            try {
-                return new Element(List.of(), Json.readStrictly(json));
-            } catch (JacksonException notJson) {
-                throw new Element(List.of(), null).invalid("is not valid JSON: " + JsonBody.syntaxError(notJson));
+    private static void checkNames(PolicyElement element, List<String> names) {
+        for (PolicyElement member : members(element)) {
+            if (!names.contains(member.name())) {
+                throw invalid(member, "is unknown; valid keys are " + String.join(", ", names));
             }
         }
+    }
 
-        Map<String, Element> members() {
-            if (!(value instanceof Map<?, ?> values)) {
-                throw invalid("must be an object");
-            }
-            Map<String, Element> members = new LinkedHashMap<>();
-            values.forEach((name, member) -> members.put((String) name, child((String) name, member)));
-            return members;
+    private static PolicyElement required(PolicyElement element, String name) {
+        if (!element.get(name).exists()) {
+            throw invalid(element, "requires " + name);
         }
+        return element.get(name);
+    }
 
-        /** Refuses members whose names are not in the list. */
-        void checkNames(List<String> names) {
-            members().forEach((name, member) -> {
-                if (!names.contains(name)) {
-                    throw member.invalid("is unknown; valid keys are " + String.join(", ", names));
-                }
-            });
+    private static PolicyElement either(PolicyElement statement, String name) {
+        if (statement.get(name).exists() && statement.get("Not" + name).exists()) {
+            throw invalid(statement, "must not have both " + name + " and Not" + name);
         }
+        return statement.getOrNegation(name);
+    }
 
-        Optional<Element> find(String name) {
-            return Optional.ofNullable(members().get(name));
+    private static List<PolicyElement> requiredItems(PolicyElement element) {
+        if (element.items().isEmpty()) {
+            throw invalid(element, "must not be empty");
         }
+        return element.items();
+    }
 
-        Element get(String name) {
-            return find(name).orElseThrow(() -> invalid("requires " + name));
+    private static void checkIsText(PolicyElement element) {
+        if (element.exists() && !element.value().isString()) {
+            throw invalid(element, "must be a string");
         }
+    }
 
-        /** The member with this name, or its negation such as {@code NotAction}. Refuses an object that has both. */
-        Optional<Element> findOrNegation(String name) {
-            String negation = "Not" + name;
-            if (find(name).isPresent() && find(negation).isPresent()) {
-                throw invalid("must not have both " + name + " and " + negation);
-            }
-            return find(name).or(() -> find(negation));
+    /** @param rule describes a valid text, such as {@code must be Allow or Deny} */
+    private static void checkText(PolicyElement element, Predicate<String> valid, String rule) {
+        checkIsText(element);
+        if (element.exists() && !valid.test(element.value().stringValue())) {
+            throw invalid(element, rule + ", not \"" + element.value().stringValue() + "\"");
         }
+    }
 
-        /** Like {@link #items}, but refuses an empty list. */
-        List<Element> requiredItems() {
-            List<Element> items = items();
-            if (items.isEmpty()) {
-                throw invalid("must not be empty");
-            }
-            return items;
-        }
-
-        /** The values of a list. A single value stands for a list of one. */
-        List<Element> items() {
-            if (!(value instanceof List<?> values)) {
-                return List.of(this);
-            }
-            List<Element> items = new ArrayList<>();
-            for (Object item : values) {
-                items.add(child(Integer.toString(items.size()), item));
-            }
-            return items;
-        }
-
-        String text() {
-            if (value instanceof String text) {
-                return text;
-            }
-            throw invalid("must be a string");
-        }
-
-        /** @param rule describes a valid text, such as {@code must be Allow or Deny} */
-        void checkText(Predicate<String> valid, String rule) {
-            if (!valid.test(text())) {
-                throw invalid(rule + ", not \"" + value + "\"");
-            }
-        }
-
-        InvalidPolicyException invalid(String rule) {
-            return refused(SqsError.ATTRIBUTE_VALUE.exception("Policy"), rule);
-        }
-
-        InvalidPolicyException refused(AwsException error, String rule) {
-            return new InvalidPolicyException(error, path, rule);
-        }
-
-        private Element child(String step, @Nullable Object member) {
-            List<String> childPath = new ArrayList<>(path);
-            childPath.add(step);
-            return new Element(childPath, member);
-        }
+    private static InvalidPolicyException invalid(PolicyElement element, String rule) {
+        return new InvalidPolicyException(SqsError.ATTRIBUTE_VALUE.exception("Policy"), element, rule);
     }
 }
