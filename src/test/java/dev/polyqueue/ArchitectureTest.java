@@ -42,6 +42,7 @@ import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.http.JsonBody;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
+import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Clock;
@@ -58,6 +59,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
 import javax.xml.stream.XMLInputFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.repository.Repository;
@@ -260,6 +262,14 @@ class ArchitectureTest {
                                     events.add(SimpleConditionEvent.violated(access, access.getDescription())));
                 }
             });
+
+    /** The packages {@code cache} and {@code launcher} run without the jar's libraries. */
+    @ArchTest
+    static final ArchRule LIBRARIES_CREATE_DIGESTS = noClasses()
+            .that(not(listed("cache", "launcher")))
+            .should()
+            .accessTargetWhere(method(MessageDigest.class, "getInstance").or(method(Mac.class, "getInstance")))
+            .because("commons-codec has DigestUtils and HmacUtils");
 
     @ArchTest
     static final ArchRule FEW_CLASSES_CREATE_THREADS = noClasses()

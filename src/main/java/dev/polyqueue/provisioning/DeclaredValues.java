@@ -2,9 +2,6 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -13,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.ReflectionUtils;
@@ -54,12 +52,8 @@ public final class DeclaredValues {
      * @param value a file's value, a map, a list, or anything else as text
      */
     public static String digest(@Nullable Object value) {
-        byte[] json = JsonMapper.shared().writeValueAsString(canonical(value)).getBytes(StandardCharsets.UTF_8);
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(json), 0, DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256", e);
-        }
+        String json = JsonMapper.shared().writeValueAsString(canonical(value));
+        return HexFormat.of().formatHex(DigestUtils.sha256(json), 0, DIGEST_BYTES);
     }
 
     private static Object canonical(@Nullable Object value) {

@@ -3,10 +3,10 @@ package dev.polyqueue.api.aws;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Computes the digests with which clients verify messages (contract section 4.3). */
 public final class Digests {
@@ -15,7 +15,7 @@ public final class Digests {
     private static final byte TEXT = 1;
     private static final byte BINARY = 2;
 
-    private static final ThreadLocal<MessageDigest> MD5 = ThreadLocal.withInitial(() -> digest("MD5"));
+    private static final ThreadLocal<MessageDigest> MD5 = ThreadLocal.withInitial(DigestUtils::getMd5Digest);
 
     private Digests() {}
 
@@ -26,7 +26,7 @@ public final class Digests {
 
     /** Lower-case hexadecimal SHA-256, used as the content-based deduplication ID. */
     public static String sha256(byte[] bytes) {
-        return HEX.formatHex(digest("SHA-256").digest(bytes));
+        return DigestUtils.sha256Hex(bytes);
     }
 
     /** MD5 of the attributes, sorted by the UTF-8 bytes of their names. */
@@ -59,13 +59,5 @@ public final class Digests {
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static MessageDigest digest(String algorithm) {
-        try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -3,15 +3,11 @@ package dev.polyqueue.api.mns;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.springframework.util.DigestUtils;
 
-/** The digests for message bodies, HTTP bodies and signatures. */
+/** The digests for message bodies and HTTP bodies. */
 public final class Digest {
 
     private static final HexFormat UPPER = HexFormat.of().withUpperCase();
@@ -39,26 +35,6 @@ public final class Digest {
         if (!contentMd5.equals(contentMd5(body))
                 && !contentMd5.equals(Base64.getEncoder().encodeToString(DigestUtils.md5Digest(body)))) {
             throw MnsErrors.invalidDigest();
-        }
-    }
-
-    /** @param algorithm such as {@code HmacSHA256} */
-    public static byte[] hmac(String algorithm, byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(new SecretKeySpec(key, algorithm));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException missingAlgorithm) {
-            throw new IllegalStateException(missingAlgorithm);
-        }
-    }
-
-    /** SHA-256 in lower-case hexadecimal digits. */
-    public static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (GeneralSecurityException missingAlgorithm) {
-            throw new IllegalStateException(missingAlgorithm);
         }
     }
 }

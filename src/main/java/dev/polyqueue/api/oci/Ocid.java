@@ -2,10 +2,8 @@ package dev.polyqueue.api.oci;
 
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,13 +106,7 @@ public record Ocid(String type, String region, String unique) {
     }
 
     private static String derived(int length, String... names) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-512")
-                    .digest(String.join("\0", names).getBytes(StandardCharsets.UTF_8));
-            return text(digest, length);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return text(DigestUtils.sha512(String.join("\0", names)), length);
     }
 
     private static String random(int length) {

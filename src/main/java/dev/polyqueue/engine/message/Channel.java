@@ -1,9 +1,7 @@
 package dev.polyqueue.engine.message;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A part of a consumer group's messages that can be received separately. It exists as long as it holds messages.
@@ -16,15 +14,7 @@ public record Channel(String name, int bucket) {
 
     /** The channel with the given name. */
     public static Channel named(String name) {
-        int bucket = ByteBuffer.wrap(sha256(name)).getInt();
+        int bucket = ByteBuffer.wrap(DigestUtils.sha256(name)).getInt();
         return new Channel(name, bucket == Buckets.DEFAULT || bucket == Buckets.RECEIVED ? 1 : bucket);
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

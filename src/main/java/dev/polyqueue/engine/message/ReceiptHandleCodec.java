@@ -2,7 +2,6 @@ package dev.polyqueue.engine.message;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
@@ -11,7 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /**
  * Encodes receipts as opaque, URL-safe receipt handles and decodes them. Handles are authenticated: those that this
@@ -19,7 +19,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class ReceiptHandleCodec {
 
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int MAC_BYTES = 12;
     private static final int FIXED_BYTES = 8 + 4 + 4 + 8 + 8 + 4 + 8 + 8;
     private static final int MAX_CHARS = 1024;
@@ -147,21 +146,11 @@ public final class ReceiptHandleCodec {
         byte[] current = secret.get();
         KeyedMac keyed = macs.get();
         if (keyed == null || !Arrays.equals(keyed.secret, current)) {
-            keyed = new KeyedMac(current, newMac(new SecretKeySpec(current, ALGORITHM)));
+            keyed = new KeyedMac(current, HmacUtils.getInitializedMac(HmacAlgorithms.HMAC_SHA_256, current));
             macs.set(keyed);
         }
         Mac mac = keyed.mac;
         mac.update(bytes, 0, length);
         return mac.doFinal();
-    }
-
-    private static Mac newMac(SecretKeySpec key) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac;
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -5,8 +5,8 @@ import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ final class BodyBuffer {
         this.contentLength = contentLength;
         this.budget = budget;
         this.filter = filter;
-        this.digest = filter == null ? null : newDigest();
+        this.digest = filter == null ? null : DigestUtils.getSha256Digest();
         this.minRoom = filter == null ? 1 : FIRST_BYTES;
     }
 
@@ -124,17 +124,9 @@ final class BodyBuffer {
     /** The SHA-256 digest of the complete body as it was sent, with the parts that a filter has discarded. */
     byte[] sha256() {
         if (sha256 == null) {
-            sha256 = digest == null ? newDigest().digest(bytes()) : digest.digest();
+            sha256 = digest == null ? DigestUtils.sha256(bytes()) : digest.digest();
         }
         return sha256;
-    }
-
-    private static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
-        }
     }
 
     /** The bytes of the budget that the body holds. */

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
@@ -18,9 +17,9 @@ import java.security.interfaces.RSAPrivateKey;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Date;
-import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -32,20 +31,19 @@ public final class SigningKey {
 
     private static final String SECRET = "push-key-2048";
     private static final String ALIAS = "push";
-    private static final String MAC = "HmacSHA256";
     private static final char[] NO_PASSWORD = {};
     private static final int SERIAL_BITS = 120;
     private static final Duration VALIDITY = Duration.ofDays(36_500);
     private static final Base64.Encoder PEM_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private final PrivateKey key;
-    private final SecretKeySpec macKey;
+    private final byte[] macKey;
     private final SigningCertificate certificate;
 
     private SigningKey(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
         this.key = Rsa.translate(key);
         byte[] exponent = ((RSAPrivateKey) key).getPrivateExponent().toByteArray();
-        this.macKey = new SecretKeySpec(MessageDigest.getInstance("SHA-256").digest(exponent), MAC);
+        this.macKey = DigestUtils.sha256(exponent);
         this.certificate = new SigningCertificate("-----BEGIN CERTIFICATE-----\n"
                 + PEM_ENCODER.encodeToString(certificate.getEncoded()) + "\n-----END CERTIFICATE-----\n");
     }
@@ -84,13 +82,7 @@ public final class SigningKey {
 
     /** A text's authentication code, in hexadecimal. Only the servers can compute it, and it is quick. */
     public String mac(String text) {
-        try {
-            Mac mac = Mac.getInstance(MAC);
-            mac.init(macKey);
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        return new HmacUtils(HmacAlgorithms.HMAC_SHA_256, macKey).hmacHex(text);
     }
 
     private static byte[] generate() {

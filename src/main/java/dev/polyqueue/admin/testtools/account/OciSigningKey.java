@@ -3,9 +3,9 @@ package dev.polyqueue.admin.testtools.account;
 import dev.polyqueue.platform.push.Rsa;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * An RSA key for OCI's SDKs. The server generates it for the test clients, because Python's standard library cannot.
@@ -19,8 +19,7 @@ record OciSigningKey(String pem, String fingerprint) {
             KeyPair pair = Rsa.generateKeyPair();
             String base64 = Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'})
                     .encodeToString(pair.getPrivate().getEncoded());
-            byte[] digest =
-                    MessageDigest.getInstance("MD5").digest(pair.getPublic().getEncoded());
+            byte[] digest = DigestUtils.md5(pair.getPublic().getEncoded());
             return new OciSigningKey(
                     // OCI's SDKs log a warning unless the key ends with this label
                     "-----BEGIN PRIVATE KEY-----\n" + base64 + "\n-----END PRIVATE KEY-----\nOCI_API_KEY",

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
@@ -119,8 +120,7 @@ record CanonicalRequest(
 
     /** The string to sign, which contains the digest of the canonical request. */
     static String stringToSign(String canonicalRequest, String timestamp, String scope) {
-        byte[] digest = SigningSecret.sha256(canonicalRequest.getBytes(StandardCharsets.ISO_8859_1));
-        return Authorization.ALGORITHM + "\n" + timestamp + "\n" + scope + "\n"
-                + HexFormat.of().formatHex(digest);
+        String digest = DigestUtils.sha256Hex(canonicalRequest.getBytes(StandardCharsets.ISO_8859_1));
+        return Authorization.ALGORITHM + "\n" + timestamp + "\n" + scope + "\n" + digest;
     }
 }

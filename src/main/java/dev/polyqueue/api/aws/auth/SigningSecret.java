@@ -3,25 +3,22 @@ package dev.polyqueue.api.aws.auth;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /** The secret of an access key. Caches the signing keys derived from it for each day and region. */
 public final class SigningSecret {
 
-    private static final String HMAC = "HmacSHA256";
     private static final int MAX_DERIVED = 64;
 
-    private final SecretKeySpec secret;
-    private final LoadingCache<String, SecretKeySpec> derived = Caffeine.newBuilder()
+    private final byte[] secret;
+    private final LoadingCache<String, byte[]> derived = Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumSize(MAX_DERIVED)
             .build(this::derive);
 
     public SigningSecret(String secret) {
-        this.secret = new SecretKeySpec(("AWS4" + secret).getBytes(StandardCharsets.UTF_8), HMAC);
+        this.secret = ("AWS4" + secret).getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -33,29 +30,15 @@ public final class SigningSecret {
         return hmac(derived.get(scope), text);
     }
 
-    private SecretKeySpec derive(String scope) {
-        SecretKeySpec key = secret;
+    private byte[] derive(String scope) {
+        byte[] key = secret;
         for (String part : scope.split("/", -1)) {
-            key = new SecretKeySpec(hmac(key, part), HMAC);
+            key = hmac(key, part);
         }
         return key;
     }
 
-    private static byte[] hmac(SecretKeySpec key, String text) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException missingAlgorithm) {
-            throw new IllegalStateException(missingAlgorithm);
-        }
-    }
-
-    static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (GeneralSecurityException missingAlgorithm) {
-            throw new IllegalStateException(missingAlgorithm);
-        }
+    private static byte[] hmac(byte[] key, String text) {
+        return new HmacUtils(HmacAlgorithms.HMAC_SHA_256, key).hmac(text);
     }
 }

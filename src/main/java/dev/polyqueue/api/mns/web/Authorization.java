@@ -1,6 +1,5 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 import org.springframework.web.util.UriUtils;
 
 /** The parsed {@code Authorization} header, and how its signature is computed (contract sections 1.5 and 1.6). */
@@ -81,8 +82,8 @@ sealed interface Authorization {
 
         @Override
         public String sign(SignedRequest request, String secret) {
-            byte[] key = secret.getBytes(StandardCharsets.UTF_8);
-            return Base64.getEncoder().encodeToString(Digest.hmac("HmacSHA1", key, stringToSign(request)));
+            byte[] mac = new HmacUtils(HmacAlgorithms.HMAC_SHA_1, secret).hmac(stringToSign(request));
+            return Base64.getEncoder().encodeToString(mac);
         }
     }
 
@@ -158,7 +159,7 @@ sealed interface Authorization {
         private String sign(String text, String secret) {
             byte[] key = (version + secret).getBytes(StandardCharsets.UTF_8);
             for (String part : new String[] {date, region, SERVICE, terminator(), text}) {
-                key = Digest.hmac("HmacSHA256", key, part);
+                key = new HmacUtils(HmacAlgorithms.HMAC_SHA_256, key).hmac(part);
             }
             return HexFormat.of().formatHex(key);
         }

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the signatures of requests (contract section 1.5, strict mode). */
@@ -105,7 +106,7 @@ public final class SignatureVerifier {
             return;
         }
         String claimed = value(DIGEST, request);
-        String actual = Base64.getEncoder().encodeToString(OciDigests.sha256(request.body()));
+        String actual = Base64.getEncoder().encodeToString(DigestUtils.sha256(request.body()));
         if (!claimed.equals(actual)) {
             throw new NotAuthenticatedException("The header " + DIGEST + " is " + claimed + ", but the SHA-256 of the "
                     + request.body().length + " bytes of the body is " + actual);

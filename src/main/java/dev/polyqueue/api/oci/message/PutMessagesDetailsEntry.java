@@ -2,7 +2,6 @@ package dev.polyqueue.api.oci.message;
 
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
-import dev.polyqueue.api.oci.auth.OciDigests;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -14,6 +13,7 @@ import jakarta.validation.constraints.NotNull;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,12 +61,12 @@ public record PutMessagesDetailsEntry(
             throw OciErrors.invalid("messageDeduplicationId must be a string");
         }
         if (messageDeduplicationId instanceof String id && !id.isEmpty()) {
-            return "id:" + OciDigests.sha256Hex(id.getBytes(StandardCharsets.UTF_8));
+            return "id:" + DigestUtils.sha256Hex(id);
         }
         if (!queue.deduplicatesByContent()) {
             throw OciErrors.invalid("Every message for this FIFO queue needs a messageDeduplicationId; set one, or"
                     + " create the queue with isContentBasedDedupEnabled set to TRUE");
         }
-        return OciDigests.sha256Hex(body);
+        return DigestUtils.sha256Hex(body);
     }
 }

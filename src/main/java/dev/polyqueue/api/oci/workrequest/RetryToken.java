@@ -2,8 +2,8 @@ package dev.polyqueue.api.oci.workrequest;
 
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciJson;
-import dev.polyqueue.api.oci.auth.OciDigests;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ public record RetryToken(String tenancy, String value, String fingerprint) {
     public static @Nullable RetryToken of(@Nullable String header, Record details, OciCaller caller) {
         return header == null || header.isEmpty()
                 ? null
-                : new RetryToken(caller.tenancy(), header, OciDigests.sha256Hex(OciJson.write(details)));
+                : new RetryToken(caller.tenancy(), header, DigestUtils.sha256Hex(OciJson.write(details)));
     }
 
     Retry forOperation(OperationType operation) {

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +57,7 @@ class CanonicalRequestTest {
                                 query,
                                 List.copyOf(all.keySet()),
                                 all::get,
-                                SigningSecret.sha256(new byte[0]))))
+                                DigestUtils.sha256(new byte[0]))))
                 .isEqualTo(signature);
     }
 
@@ -73,7 +74,7 @@ class CanonicalRequestTest {
                 "Version=2010-05-08&Action=ListUsers",
                 List.of("content-type", "host", "x-amz-date"),
                 headers::get,
-                SigningSecret.sha256(new byte[0]));
+                DigestUtils.sha256(new byte[0]));
 
         assertThat(request.text()).isEqualTo("""
                 GET

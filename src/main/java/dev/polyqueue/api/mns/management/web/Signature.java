@@ -1,12 +1,10 @@
 package dev.polyqueue.api.mns.management.web;
 
-import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.api.mns.error.ManagementErrors;
 import dev.polyqueue.api.mns.error.ManagementException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.util.UriUtils;
 
@@ -77,9 +78,9 @@ sealed interface Signature {
         /** Tries with and without empty parameters, because clients differ in whether they sign them. */
         @Override
         public boolean isMadeWith(String secret) {
-            byte[] key = (secret + "&").getBytes(StandardCharsets.UTF_8);
+            HmacUtils mac = new HmacUtils(HmacAlgorithms.HMAC_SHA_1, secret + "&");
             return Stream.of(true, false)
-                    .map(withEmptyValues -> Digest.hmac("HmacSHA1", key, stringToSign(withEmptyValues)))
+                    .map(withEmptyValues -> mac.hmac(stringToSign(withEmptyValues)))
                     .anyMatch(expected -> isEqual(Base64.getEncoder().encodeToString(expected), signature));
         }
     }
@@ -128,14 +129,13 @@ sealed interface Signature {
                             .map(name -> name + ":" + request.header(name) + "\n")
                             .collect(Collectors.joining()),
                     String.join(";", signedHeaders),
-                    Digest.sha256(request.body()));
-            return ALGORITHM + "\n" + Digest.sha256(canonicalRequest.getBytes(StandardCharsets.UTF_8));
+                    DigestUtils.sha256Hex(request.body()));
+            return ALGORITHM + "\n" + DigestUtils.sha256Hex(canonicalRequest);
         }
 
         @Override
         public boolean isMadeWith(String secret) {
-            byte[] expected = Digest.hmac("HmacSHA256", secret.getBytes(StandardCharsets.UTF_8), stringToSign());
-            return isEqual(HexFormat.of().formatHex(expected), signature);
+            return isEqual(new HmacUtils(HmacAlgorithms.HMAC_SHA_256, secret).hmacHex(stringToSign()), signature);
         }
     }
 

@@ -3,13 +3,13 @@ package dev.polyqueue.api.mns.management.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ class SignatureTest {
     private static final Map<String, String> ACS3 = Map.of(
             "content-type", "application/x-www-form-urlencoded",
             "x-acs-action", "CreateTopic",
-            "x-acs-content-sha256", Digest.sha256(BODY.getBytes(StandardCharsets.UTF_8)),
+            "x-acs-content-sha256", DigestUtils.sha256Hex(BODY),
             "x-acs-credentials-provider", "static_ak",
             "x-acs-date", "2026-12-25T10:53:16Z",
             "x-acs-signature-nonce", "d552323002779ae17ed367ce9136c8ee",
