@@ -83,7 +83,7 @@ done
 if [[ ${throwaway,,} =~ ^(true|on|yes|1)$ ]]; then
   compiler=(-XX:TieredStopAtLevel=1)
 else
-  # Less inlining lets the optimizing compiler finish sooner; see bench/results.md
+  # Less inlining lets the optimizing compiler finish sooner; see docs/performance.md
   compiler=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000)
 fi
 # The user's own compiler options replace ours. Java reads these two variables before its command line

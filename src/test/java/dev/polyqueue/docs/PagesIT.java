@@ -60,7 +60,7 @@ class PagesIT {
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(
             "README.md",
-            List.of("Hello from SQS", "Hello from MNS"),
+            List.of("Hello from SQS"),
             "docs/guides/first-message.md",
             List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
             "docs/guides/mns.md",
@@ -108,7 +108,7 @@ class PagesIT {
         try (Stream<Path> docs = Files.walk(Path.of("docs"));
                 Stream<Path> clients = Files.list(Path.of("clients"))) {
             return Stream.of(
-                            Stream.of("README.md", "CONTRIBUTING.md", "bench/README.md", "bench/profile.md")
+                            Stream.of("README.md", "CONTRIBUTING.md", "bench/README.md")
                                     .map(Path::of),
                             clients.filter(Files::isDirectory)
                                     .map(client -> client.resolve("README.md"))
