@@ -8,6 +8,8 @@ import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -30,6 +32,26 @@ public class ActiveConsumerGroupRepository {
             ON CONFLICT (queue_id, consumer_group_id) DO UPDATE SET queue_version = EXCLUDED.queue_version
             """;
 
+    /** Deletes the rows of several queues. The subquery locks them in ID order, to avoid deadlocks. */
+    private static final String DELETE_ALL = CitusSql.expand("""
+            DELETE FROM active_consumer_group
+            WHERE ${inPartition(queue_id)} AND (queue_id, consumer_group_id) IN (
+              SELECT queue_id, consumer_group_id FROM active_consumer_group
+              WHERE ${inPartition(queue_id)} AND queue_id = ANY (:queueIds::int8[])
+              ORDER BY queue_id, consumer_group_id FOR UPDATE)
+            """);
+
+    private static final String ORIGINALS = """
+            SELECT queue.id, queue.version, consumer_group.consumer_group_id
+            FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
+            WHERE queue.id = ANY (:queueIds::int8[])
+            """;
+
+    private static final String INSERT = """
+            INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id)
+            VALUES (:rowQueueId, unnest(:queueVersion::int8[]), unnest(:consumerGroupId::int4[]))
+            """;
+
     /**
      * Counts the given queues that still have the given version. All rows of a queue have the same version, so one row
      * for each queue is enough. A deleted queue has no row, and is not counted.
@@ -41,6 +63,8 @@ public class ActiveConsumerGroupRepository {
               WHERE queue_id = known.queue_id AND ${inPartition(queue_id)} LIMIT 1) AS active
             WHERE active.queue_version = known.version
             """);
+
+    private record Row(long queueId, long version, int consumerGroupId) {}
 
     private final JdbcClient jdbc;
     private final Distribution distribution;
@@ -69,6 +93,33 @@ public class ActiveConsumerGroupRepository {
     /** Removes all of a queue's rows, so that sends to it are rejected. Waits like {@link #activate}. */
     public void deactivate(long queueId) {
         deleteOthers(queueId, new int[0]);
+    }
+
+    /** Like {@link #activate}, for many queues whose consumer groups this transaction has replaced with SQL. */
+    public void activateAll(Set<Long> queueIds) {
+        if (queueIds.isEmpty()) {
+            return;
+        }
+        deactivateAll(queueIds);
+        List<Row> rows = jdbc.sql(ORIGINALS)
+                .param("queueIds", longs(queueIds, Long::longValue))
+                .query((row, n) -> new Row(row.getLong("id"), row.getLong("version"), row.getInt("consumer_group_id")))
+                .list();
+        for (QueuePartition<Row> part : distribution.split(rows, Row::queueId)) {
+            part.insert(jdbc, INSERT, longs(part.rows(), Row::queueId))
+                    .param("queueVersion", longs(part.rows(), Row::version))
+                    .param("consumerGroupId", ints(part.rows(), Row::consumerGroupId))
+                    .update();
+        }
+    }
+
+    /** Like {@link #deactivate}, for many queues. */
+    public void deactivateAll(Set<Long> queueIds) {
+        for (QueuePartition<Long> part : distribution.split(queueIds, Long::longValue)) {
+            part.sql(jdbc, DELETE_ALL)
+                    .param("queueIds", longs(part.rows(), Long::longValue))
+                    .update();
+        }
     }
 
     private void deleteOthers(long queueId, int[] kept) {

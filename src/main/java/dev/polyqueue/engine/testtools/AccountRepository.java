@@ -1,5 +1,9 @@
 package dev.polyqueue.engine.testtools;
 
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
@@ -9,10 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/**
- * Deletes what an account owns. Uses SQL because it changes rows in bulk. After a purge, the caller must activate the
- * changed queues.
- */
+/** Deletes what an account owns. Uses SQL because it changes rows in bulk. */
 @Repository
 class AccountRepository {
 
@@ -65,6 +66,19 @@ class AccountRepository {
 
     static final String TOPICS = "SELECT id FROM topic WHERE account = :account ORDER BY id";
 
+    /** Finds the topics that have anything to discard. With {@code EXISTS}, PostgreSQL might hash a whole table. */
+    private static final String TOPICS_IN_USE = CitusSql.expand("""
+            SELECT wanted.id FROM unnest(:topicIds::int8[]) AS wanted(id)
+            CROSS JOIN LATERAL (
+              (SELECT 1 FROM publication WHERE ${inShard(topic_id)} AND topic_id = wanted.id ORDER BY id LIMIT 1)
+              UNION ALL
+              (SELECT 1 FROM push
+               WHERE ${inShard(topic_id)} AND topic_id = wanted.id ORDER BY subscription_id LIMIT 1)
+              UNION ALL
+              (SELECT 1 FROM topic_deduplication WHERE ${inShard(topic_id)} AND topic_id = wanted.id AND %s
+               ORDER BY expires_at LIMIT 1)) AS first
+            """.formatted(FifoTopicRepository.USE_EXPIRY_INDEX));
+
     /**
      * Deletes a topic's pushes, publications and deduplication IDs. It is a single statement so that a concurrently
      * published message is either deleted with all its pushes or kept with all of them.
@@ -93,11 +107,13 @@ class AccountRepository {
 
     private final JdbcClient jdbc;
     private final ActiveConsumerGroupRepository active;
+    private final ShardRunner shards;
     private final ClockRegistry clocks;
 
-    AccountRepository(JdbcClient jdbc, ActiveConsumerGroupRepository active, ClockRegistry clocks) {
+    AccountRepository(JdbcClient jdbc, ActiveConsumerGroupRepository active, ShardRunner shards, ClockRegistry clocks) {
         this.jdbc = jdbc;
         this.active = active;
+        this.shards = shards;
         this.clocks = clocks;
     }
 
@@ -106,7 +122,7 @@ class AccountRepository {
         long since = clocks.service().now();
         discardPushes(account);
         deleteAllButQueues(account, since);
-        ids(jdbc.sql(DELETE_QUEUES).param("account", account)).forEach(active::deactivate);
+        active.deactivateAll(ids(jdbc.sql(DELETE_QUEUES).param("account", account)));
         deleteFunctions(account, true);
         deleteFunctions(account, false);
         jdbc.sql(DELETE_REST).param("account", account).update();
@@ -114,9 +130,9 @@ class AccountRepository {
 
     /**
      * Deletes all messages, deduplication IDs, pushes and tasks of an account, and the functions that tests have
-     * attached. Returns the IDs of its queues.
+     * attached.
      */
-    Set<Long> purge(String account) {
+    void purge(String account) {
         long since = clocks.service().now();
         jdbc.sql(DELETE_MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
         jdbc.sql(DELETE_BULK_TASKS).param("account", account).update();
@@ -126,7 +142,7 @@ class AccountRepository {
                 ids(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
         discardPushes(account);
         deleteFunctions(account, true);
-        return queueIds;
+        active.activateAll(queueIds);
     }
 
     private void deleteFunctions(String account, boolean attached) {
@@ -138,10 +154,10 @@ class AccountRepository {
 
     /** Deletes the pending pushes and the deduplication IDs of an account's topics. */
     void discardPushes(String account) {
-        jdbc.sql(TOPICS)
-                .param("account", account)
-                .query((row, n) -> row.getLong("id"))
-                .list()
+        shards.split(ids(jdbc.sql(TOPICS).param("account", account)), Long::longValue).stream()
+                .map(shard -> shard.sql(jdbc, TOPICS_IN_USE).param("topicIds", longs(shard.rows(), Long::longValue)))
+                .flatMap(inUse -> ids(inUse).stream())
+                .sorted()
                 .forEach(id -> jdbc.sql(DISCARD_PUSHES).param("topicId", id).update());
     }
 

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.TopicCache;
@@ -24,7 +23,6 @@ public class AccountService {
     private final AccountRepository repository;
     private final DueMessageRepository dueMessages;
     private final QueueService queues;
-    private final ActiveConsumerGroupRepository active;
     private final TopicCache topics;
     private final ChangeCounter changes;
     private final List<DeletionRecords> deletions;
@@ -34,7 +32,6 @@ public class AccountService {
             AccountRepository repository,
             DueMessageRepository dueMessages,
             QueueService queues,
-            ActiveConsumerGroupRepository active,
             TopicCache topics,
             ChangeCounter changes,
             List<DeletionRecords> deletions,
@@ -43,7 +40,6 @@ public class AccountService {
         this.repository = repository;
         this.dueMessages = dueMessages;
         this.queues = queues;
-        this.active = active;
         this.topics = topics;
         this.changes = changes;
         this.deletions = List.copyOf(deletions);
@@ -67,12 +63,8 @@ public class AccountService {
      */
     public void purge(String account) {
         replace(account, () -> {
-            Set<Long> purged = repository.purge(account);
+            repository.purge(account);
             deletions.forEach(records -> records.forget(account));
-            // A queue that the purge has not locked was created concurrently, and our copy may already be outdated
-            queues.outlines(account).stream()
-                    .filter(queue -> purged.contains(queue.id()))
-                    .forEach(active::activate);
         });
     }
 

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.diagram;
 
 import dev.polyqueue.admin.console.queue.QueueCountCache.Group;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.queue.QueueKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,11 @@ final class DiagramGraph {
 
     private final Map<String, Vertex> vertices = new LinkedHashMap<>();
     private final Set<DiagramEdge> edges = new LinkedHashSet<>();
+    private final QueueLookup queues;
+
+    DiagramGraph(QueueLookup queues) {
+        this.queues = queues;
+    }
 
     /** Nodes that are added earlier are preferred if not all can be shown. Of two with one ID, the first stays. */
     void addNode(String id, String name, Supplier<DiagramNode> node) {
@@ -60,6 +66,11 @@ final class DiagramGraph {
 
     boolean hasNode(String id) {
         return vertices.containsKey(id);
+    }
+
+    /** Whether a queue exists, even if it has no node. */
+    boolean exists(QueueKey queue) {
+        return queues.exists(queue);
     }
 
     boolean getsDeadLetters(String id) {

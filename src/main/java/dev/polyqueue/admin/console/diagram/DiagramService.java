@@ -78,7 +78,7 @@ class DiagramService {
         Map<Long, Depth> depths = counts.latest();
         Stream<Entry> shown = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()));
-        DiagramGraph graph = new DiagramGraph();
+        DiagramGraph graph = new DiagramGraph(new QueueLookup(queues));
         Collection<Entry> entries =
                 counts.sorted(shown, QueueOrder.WORST, depths).values();
         entries.forEach(entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
@@ -185,7 +185,7 @@ class DiagramService {
 
     /** A queue without a node was deleted, which the edge must say, or belongs to an account that is not shown. */
     private void addEdgeTo(DiagramGraph graph, QueueKey queue, Function<String, DiagramEdge> edge) {
-        if (graph.hasNode(id(queue)) || queues.find(queue).isPresent()) {
+        if (graph.hasNode(id(queue)) || graph.exists(queue)) {
             graph.addEdge(edge.apply(id(queue)));
         } else {
             String missing = add(graph, DiagramNode.ofMissingQueue("missing/" + id(queue), queue));

@@ -8,6 +8,7 @@ import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -22,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,11 +44,14 @@ class AllQueuesSearchService {
 
     private final QueueCatalog catalog;
     private final MessageBrowseService search;
+    private final MessageSearchService messages;
     private final ApiRegistry apis;
 
-    AllQueuesSearchService(QueueCatalog catalog, MessageBrowseService search, ApiRegistry apis) {
+    AllQueuesSearchService(
+            QueueCatalog catalog, MessageBrowseService search, MessageSearchService messages, ApiRegistry apis) {
         this.catalog = catalog;
         this.search = search;
+        this.messages = messages;
         this.apis = apis;
     }
 
@@ -69,9 +74,11 @@ class AllQueuesSearchService {
         List<Entry> queues = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()))
                 .toList();
+        Set<Integer> withMessages =
+                messages.groupsWithMessages(queues.stream().map(Entry::queue).toList());
         Deque<Target> targets = queues.stream()
                 .flatMap(entry -> entry.queue().allConsumerGroups().stream().map(each -> new Target(entry, each)))
-                .filter(target -> target.id() >= firstId)
+                .filter(target -> target.id() >= firstId && withMessages.contains(target.id()))
                 .sorted(Comparator.comparingInt(Target::id))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         boolean resumes = !targets.isEmpty() && targets.element().id() == firstId;

@@ -5,12 +5,14 @@ import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ public final class IdleAccountWaiter {
 
     private final QueueService queues;
     private final MessageService messages;
+    private final MessageSearchService search;
     private final ReceiverRegistry receivers;
     private final Dispatcher pushes;
     private final FaultRegistry faults;
@@ -37,6 +40,7 @@ public final class IdleAccountWaiter {
     IdleAccountWaiter(
             QueueService queues,
             MessageService messages,
+            MessageSearchService search,
             ReceiverRegistry receivers,
             Dispatcher pushes,
             FaultRegistry faults,
@@ -44,6 +48,7 @@ public final class IdleAccountWaiter {
             DatabaseBulkhead database) {
         this.queues = queues;
         this.messages = messages;
+        this.search = search;
         this.receivers = receivers;
         this.pushes = pushes;
         this.faults = faults;
@@ -184,10 +189,14 @@ public final class IdleAccountWaiter {
     private long countInFlight(Set<String> accounts) {
         long total = countInProgress(accounts);
         for (String account : accounts) {
-            for (Queue queue : database.call(() -> queues.outlines(account))) {
+            List<Queue> all = database.call(() -> queues.outlines(account));
+            Set<Integer> withMessages = all.isEmpty() ? Set.of() : database.count(() -> search.groupsWithMessages(all));
+            for (Queue queue : all) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
-                    // One query at a time, so that an account with many queues does not crowd out the others.
-                    total += database.count(() -> messages.countInFlight(queue, consumerGroup));
+                    if (withMessages.contains(consumerGroup.id())) {
+                        // One query at a time, so that an account with many queues does not crowd out the others.
+                        total += database.count(() -> messages.countInFlight(queue, consumerGroup));
+                    }
                 }
             }
         }

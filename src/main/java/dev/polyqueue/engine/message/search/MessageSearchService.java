@@ -9,6 +9,7 @@ import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -31,11 +32,21 @@ public class MessageSearchService {
     static final int MAX_PAGE_BYTES = 256 << 10;
 
     private final MessageSearchRepository repository;
+    private final MessagePresenceRepository presence;
     private final ClockRegistry clocks;
 
-    MessageSearchService(MessageSearchRepository repository, ClockRegistry clocks) {
+    MessageSearchService(MessageSearchRepository repository, MessagePresenceRepository presence, ClockRegistry clocks) {
         this.repository = repository;
+        this.presence = presence;
         this.clocks = clocks;
+    }
+
+    /**
+     * The IDs of those consumer groups and dead-letter groups that have a message in any state, even an expired one.
+     * Work on many queues can skip the others.
+     */
+    public Set<Integer> groupsWithMessages(List<Queue> queues) {
+        return presence.groupsWithMessages(queues);
     }
 
     /**
