@@ -21,7 +21,6 @@ import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -288,17 +287,25 @@ public class DeliveryRepository {
                    ARRAY(SELECT id FROM purged ORDER BY consumer_group_id, id) AS ids
             """);
 
-    /** Lists the channel buckets of each consumer group that have a visible delivery. */
+    /**
+     * Lists the next channel buckets that have a visible delivery, for each {@link ChannelSearch}. The spans lead once
+     * around the ring, and leave out the default bucket, whose dead entries only a watermark can skip. PostgreSQL walks
+     * them only until it has enough rows.
+     */
     private static final String VISIBLE_CHANNELS = MessageSql.expand("""
-            SELECT used.bucket, wanted.consumer_group_id
-            FROM unnest(:consumerGroupId::int4[], :now::int8[]) AS wanted(consumer_group_id, now)
-            CROSS JOIN LATERAL
-              ${channelBuckets(${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id)} AS used
+            SELECT found.bucket, search.number
+            FROM unnest(:consumerGroupId::int4[], :now::int8[], :after::int8[], :wanted::int4[]) WITH ORDINALITY
+                 AS search(consumer_group_id, now, after, wanted, number)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM delivery
-              WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id AND bucket = used.bucket
-                AND visible_at <= wanted.now
-              LIMIT 1) AS visible
+              SELECT walked.bucket
+              FROM (VALUES (search.after + 1, ${defaultBucket} - 1),
+                           (greatest(search.after, ${defaultBucket}) + 1, ${maxBucket}),
+                           (${minBucket}, least(search.after, ${defaultBucket} - 1)),
+                           (${defaultBucket} + 1, search.after)) AS span(low, high)
+              ${walkBuckets(${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
+                            AND visible_at <= search.now)}
+              WHERE span.low <= span.high
+              LIMIT search.wanted) AS found
             """);
 
     /** A delivery after its claim, with the ID of the claim's transaction. */
@@ -561,23 +568,20 @@ public class DeliveryRepository {
                 .single();
     }
 
-    /** Returns the channel buckets that have a visible delivery, by consumer group ID. */
-    Map<Integer, Set<Integer>> visibleChannels(List<ClaimRequest> requests, Times times) {
-        Map<Integer, Set<Integer>> buckets = new HashMap<>();
-        for (QueuePartition<ClaimRequest> part :
-                distribution.split(requests, request -> request.queue().id())) {
+    /** Returns the channel buckets that each search finds, in no particular order. */
+    Map<ChannelSearch, List<Integer>> visibleChannels(List<ChannelSearch> all) {
+        Map<ChannelSearch, List<Integer>> buckets = new IdentityHashMap<>();
+        all.forEach(search -> buckets.put(search, new ArrayList<>()));
+        for (QueuePartition<ChannelSearch> part : distribution.split(all, ChannelSearch::queueId)) {
+            List<ChannelSearch> searches = part.rows();
             part.sql(jdbc, VISIBLE_CHANNELS)
-                    .param(
-                            "consumerGroupId",
-                            ints(part.rows(), request -> request.consumerGroup().id()))
-                    .param(
-                            "now",
-                            longs(
-                                    part.rows(),
-                                    request -> times.of(request.queue().account())))
+                    .param("consumerGroupId", ints(searches, ChannelSearch::consumerGroupId))
+                    .param("now", longs(searches, ChannelSearch::now))
+                    .param("after", longs(searches, ChannelSearch::after))
+                    .param("wanted", ints(searches, ChannelSearch::limit))
                     .query(row -> {
-                        buckets.computeIfAbsent(row.getInt("consumer_group_id"), id -> new HashSet<>())
-                                .add(row.getInt("bucket"));
+                        ChannelSearch search = searches.get(row.getInt("number") - 1);
+                        Objects.requireNonNull(buckets.get(search)).add(row.getInt("bucket"));
                     });
         }
         return buckets;

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.deadletter.ExhaustedMessage;
 import dev.polyqueue.engine.message.deadletter.LockResult;
+import dev.polyqueue.engine.message.standard.ChannelRotation.Turn;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.store.ClaimBudget;
@@ -18,7 +19,6 @@ import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +54,7 @@ final class StandardClaim {
     private final FairQueueScheduler fairScheduler;
     private final WatermarkCache watermarks;
     private final DeadLetterSink deadLetters;
+    private final ChannelRotation channels;
     private final ClaimRequest request;
     private final Bucketing bucketing;
     private final long now;
@@ -70,37 +71,41 @@ final class StandardClaim {
     /** The searches that may still find messages, each as a list of buckets. Only channels make for more than one. */
     private final List<List<Integer>> remainingSearches = new ArrayList<>();
 
+    /** Whether channels beyond the {@link #remainingSearches} may have messages. */
+    private boolean hasUnlistedChannels;
+
     /** The index of the current search in {@link #remainingSearches}. */
     private int currentSearch;
 
     /** The number of receivers that will have been served after the current search, if it finds enough. */
     private int receiversAfterSearch;
 
-    /**
-     * @param channelBuckets the channel buckets with a visible delivery; needed only if the request
-     *     {@link #takesAnyChannel}
-     */
+    /** @param turn null unless the request {@link #takesAnyChannel} */
     StandardClaim(
             DeliveryRepository deliveries,
             FairQueueScheduler fairScheduler,
             WatermarkCache watermarks,
             DeadLetterSink deadLetters,
+            ChannelRotation channels,
             ClaimRequest request,
-            Collection<Integer> channelBuckets,
+            @Nullable Turn turn,
             long now,
             ClaimBudget budget) {
         this.deliveries = deliveries;
         this.fairScheduler = fairScheduler;
         this.watermarks = watermarks;
         this.deadLetters = deadLetters;
+        this.channels = channels;
         this.bucketing = request.queue().settings().bucketing();
         this.now = now;
         this.budget = budget;
         this.route = deadLetters.route(request.queue(), request.consumerGroup());
         this.request = route == null || deadLetters.isOpen(route) ? request : request.skippingExhausted(route);
-        remainingSearches.add(firstBuckets());
-        if (takesAnyChannel(request)) {
-            channelBuckets.forEach(bucket -> remainingSearches.add(List.of(bucket)));
+        if (turn == null) {
+            remainingSearches.add(fixedBuckets());
+        } else {
+            turn.buckets().forEach(bucket -> remainingSearches.add(List.of(bucket)));
+            hasUnlistedChannels = turn.partial();
             begin(Buckets.DEFAULT); // lowers its watermark, even if other buckets satisfy this claim
         }
     }
@@ -113,10 +118,9 @@ final class StandardClaim {
         return request.channel() == null && request.queue().settings().bucketing() == Bucketing.CHANNEL;
     }
 
-    private List<Integer> firstBuckets() {
-        Channel channel = request.channel();
+    private List<Integer> fixedBuckets() {
         return switch (bucketing) {
-            case CHANNEL -> List.of(channel == null ? Buckets.DEFAULT : channel.bucket());
+            case CHANNEL -> List.of(Objects.requireNonNull(request.channel()).bucket());
             case PRIORITY -> PRIORITY_BUCKETS;
             case RECEIVE_STATE -> request.onlyNew() ? NEW_BUCKETS : SQS_BUCKETS;
         };
@@ -195,6 +199,11 @@ final class StandardClaim {
         }
         if (deliveriesByReceiver.size() < receiversAfterSearch) {
             remainingSearches.remove(currentSearch);
+        }
+        // The messages of a whole turn can be locked, or unfit for this claim
+        if (remainingSearches.isEmpty() && hasUnlistedChannels && !stopped) {
+            hasUnlistedChannels = false;
+            channels.all(request, now).forEach(bucket -> remainingSearches.add(List.of(bucket)));
         }
     }
 

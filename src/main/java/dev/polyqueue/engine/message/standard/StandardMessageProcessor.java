@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
+import dev.polyqueue.engine.message.standard.ChannelRotation.Turn;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
@@ -41,6 +42,7 @@ public class StandardMessageProcessor {
     private final FairQueueScheduler fairScheduler;
     private final WatermarkCache watermarks;
     private final DeadLetterSink deadLetters;
+    private final ChannelRotation channels;
     private final UniqueIdGenerator ids;
 
     StandardMessageProcessor(
@@ -55,6 +57,7 @@ public class StandardMessageProcessor {
         this.fairScheduler = fairScheduler;
         this.watermarks = watermarks;
         this.deadLetters = deadLetters;
+        this.channels = new ChannelRotation(deliveries);
         this.ids = ids;
     }
 
@@ -136,7 +139,7 @@ public class StandardMessageProcessor {
      * need more.
      */
     public List<ClaimResult> claim(List<ClaimRequest> requests, Times times, ClaimBudget budget) {
-        Map<Integer, Set<Integer>> channels = deliveries.visibleChannels(
+        Map<ClaimRequest, Turn> turns = channels.next(
                 requests.stream().filter(StandardClaim::takesAnyChannel).toList(), times);
         List<StandardClaim> claims = requests.stream()
                 .map(request -> new StandardClaim(
@@ -144,8 +147,9 @@ public class StandardMessageProcessor {
                         fairScheduler,
                         watermarks,
                         deadLetters,
+                        channels,
                         request,
-                        channels.getOrDefault(request.consumerGroup().id(), Set.of()),
+                        turns.get(request),
                         times.of(request.queue().account()),
                         budget))
                 .toList();
