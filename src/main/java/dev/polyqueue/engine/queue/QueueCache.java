@@ -5,6 +5,7 @@ import dev.polyqueue.engine.queue.QueueRepository.Listed;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DefinitionCache;
 import dev.polyqueue.engine.transaction.DefinitionWeights;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,6 +95,12 @@ public class QueueCache {
     public void invalidate(Queue queue) {
         cache.evict(queue.key(), queue);
         countChange(queue.key().provider());
+    }
+
+    /** Caches a new queue after the commit. It replaces one with the same key that another server has deleted. */
+    void created(Queue queue) {
+        cache.replace(queue.key(), queue);
+        TransactionRunner.afterCommit(() -> countChange(queue.key().provider()));
     }
 
     void forget(QueueKey key) {

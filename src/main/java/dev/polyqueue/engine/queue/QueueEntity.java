@@ -28,6 +28,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.OnDelete;
+import org.hibernate.annotations.OnDeleteAction;
 import org.jspecify.annotations.NullUnmarked;
 
 /** A queue with its consumer groups. Everything outside its transaction uses the immutable {@link Queue}. */
@@ -78,6 +80,7 @@ class QueueEntity {
     private Map<String, String> tags;
 
     @OneToMany(mappedBy = "queue", cascade = CascadeType.ALL, orphanRemoval = true)
+    @OnDelete(action = OnDeleteAction.CASCADE) // the foreign key deletes them, which saves a statement for each
     private Set<ConsumerGroupEntity> consumerGroups = new HashSet<>();
 
     private Instant createdAt;

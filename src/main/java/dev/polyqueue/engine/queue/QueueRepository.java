@@ -5,23 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
-import org.springframework.data.jpa.repository.EntityGraph;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Query;
 
 /**
  * Stores queues. Reads that take no lock fetch the queue and its consumer groups in one statement, so that both are
- * from the same version.
+ * from the same version. They use {@code join fetch}, because Hibernate translates a query with an entity graph anew
+ * for each call.
  */
 interface QueueRepository extends JpaRepository<QueueEntity, Long> {
 
-    @EntityGraph(attributePaths = "consumerGroups")
+    @Query("select q from QueueEntity q left join fetch q.consumerGroups where q.queueKey = :key")
     Optional<QueueEntity> findByQueueKey(QueueKey key);
 
-    @EntityGraph(attributePaths = "consumerGroups")
     @Query("""
-            select q from QueueEntity q
+            select q from QueueEntity q left join fetch q.consumerGroups
             where q.id = (select min(n.id) from QueueEntity n
                           where n.queueKey.provider = :provider and n.queueKey.account = :account
                             and (:region is null or n.queueKey.region = :region) and n.queueKey.name = :name)
@@ -34,10 +33,10 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
 
     boolean existsByQueueKey(QueueKey key);
 
-    @EntityGraph(attributePaths = "consumerGroups")
+    @Query("select q from QueueEntity q left join fetch q.consumerGroups where q.id in :ids order by q.queueKey.name")
     List<QueueEntity> findByIdInOrderByQueueKeyName(List<Long> ids);
 
-    @EntityGraph(attributePaths = "consumerGroups")
+    @Query("select q from QueueEntity q left join fetch q.consumerGroups where q.queueKey.account = :account order by q.id")
     List<QueueEntity> findByQueueKeyAccountOrderById(String account);
 
     /** @param characters the length of the attributes and tags of the queue and its consumer groups */
@@ -52,9 +51,8 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
             """)
     List<Size> findSizes(@Nullable String account);
 
-    @EntityGraph(attributePaths = "consumerGroups")
     @Query("""
-            select q from QueueEntity q
+            select q from QueueEntity q left join fetch q.consumerGroups
             where locate(q.queueKey.name, :address) > 0 or locate(:part, cast(q.attributes as String)) > 0
                or q.id in (select g.queue.id from ConsumerGroupEntity g
                            where locate(g.name, :address) > 0 or locate(:part, cast(g.attributes as String)) > 0)

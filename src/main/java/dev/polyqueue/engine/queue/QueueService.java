@@ -115,8 +115,7 @@ public class QueueService {
         limit.check();
         active.activate(created);
         changes.raise();
-        // Another server may have deleted a queue with this key.
-        TransactionRunner.afterCommit(() -> cache.forget(draft.key()));
+        cache.created(created);
         return Optional.of(created);
     }
 

@@ -55,6 +55,15 @@ public final class DefinitionCache<K, V> {
         return found;
     }
 
+    /** Evicts a key after the commit, and caches the value that the transaction has written, as if it had read it. */
+    public void replace(K key, V written) {
+        long before = evictions.get();
+        TransactionRunner.afterCommit(() -> {
+            evict(key);
+            store(key, written, before + 1); // only its own eviction may have happened
+        });
+    }
+
     /** The check and the write are atomic, so that no other thread sees an outdated value. */
     private synchronized void store(K key, V value, long expectedEvictions) {
         if (evictions.get() == expectedEvictions) {

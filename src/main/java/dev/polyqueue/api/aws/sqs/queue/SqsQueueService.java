@@ -144,6 +144,12 @@ public class SqsQueueService implements ServerState {
      * Creates the queue or compares it with the existing one. Retries if others create or delete it at the same time.
      */
     private void createOrCompare(QueueDraft draft, Map<String, String> sent, Map<QueueAttribute, String> wanted) {
+        // Creating the queue also tells whether it exists. Only a rule that refuses new queues must know that earlier.
+        boolean mayBeRefused =
+                sent.containsKey(QueueAttribute.REDRIVE_POLICY.wireName()) || afterDeletion.isRunning(draft.key());
+        if (!mayBeRefused && queues.create(draft).isPresent()) {
+            return;
+        }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<Queue> present = queues.find(draft.key());
             if (present.isPresent()) {
