@@ -7,6 +7,7 @@ import jakarta.servlet.ServletRequest;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.HandlerMethod;
@@ -65,6 +66,11 @@ public abstract class ApiCall {
      */
     protected Map<String, String> parameters() {
         return Map.of();
+    }
+
+    /** Reads the numbers in parameters and headers. Null leaves that to Spring, which accepts even {@code 0x10}. */
+    protected @Nullable ToIntFunction<String> numberParser() {
+        return null;
     }
 
     /** Called once {@link #action} is known, before Spring Security. May throw the API's error. */

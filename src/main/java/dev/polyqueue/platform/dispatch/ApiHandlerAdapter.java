@@ -18,7 +18,9 @@ import org.springframework.http.HttpMethod;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.method.annotation.InitBinderDataBinderFactory;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.InvocableHandlerMethod;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHandlerMethod;
@@ -72,6 +74,11 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
         return method.getBeanType().isAnnotationPresent(ApiController.class)
                 ? new ApiMethod(method)
                 : new PooledMethod(method);
+    }
+
+    @Override
+    protected InitBinderDataBinderFactory createDataBinderFactory(List<InvocableHandlerMethod> binderMethods) {
+        return new ApiBinderFactory(binderMethods, getWebBindingInitializer());
     }
 
     /** Submits a returned {@link Callable}, so that the rest of Spring MVC sees a future. */

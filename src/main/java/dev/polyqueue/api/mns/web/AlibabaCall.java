@@ -4,6 +4,7 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.xml.Numbers;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Provider;
@@ -13,6 +14,7 @@ import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Rights;
 import java.util.Objects;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,12 @@ public abstract class AlibabaCall extends ApiCall {
         CallerAddress.lengthRefusal(request(), pathPrefix()).ifPresent(reason -> {
             throw MnsErrors.invalidArgument(reason);
         });
+    }
+
+    /** As strict as for the numbers in documents. */
+    @Override
+    protected final ToIntFunction<String> numberParser() {
+        return Numbers::parse;
     }
 
     /** The code by which this API reports an error. */

@@ -4,7 +4,6 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.ManagementException;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
-import dev.polyqueue.api.mns.xml.Numbers;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.OverloadedException;
@@ -12,7 +11,6 @@ import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import jakarta.validation.ConstraintViolation;
-import java.beans.PropertyEditorSupport;
 import java.util.Comparator;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
@@ -21,9 +19,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.http.ResponseEntity;
 import org.springframework.validation.method.ParameterValidationResult;
 import org.springframework.web.bind.MissingServletRequestParameterException;
-import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
@@ -34,20 +30,6 @@ import org.springframework.web.method.annotation.HandlerMethodValidationExceptio
 class MnsControllerAdvice {
 
     private static final Logger log = LoggerFactory.getLogger(MnsControllerAdvice.class);
-
-    /**
-     * Parses numbers in parameters and headers as strictly as those in documents. Spring would accept {@code 0x10} or
-     * an empty value.
-     */
-    @InitBinder
-    void readNumbersStrictly(WebDataBinder binder) {
-        binder.registerCustomEditor(Integer.class, new PropertyEditorSupport() {
-            @Override
-            public void setAsText(String text) {
-                setValue(Numbers.parse(text));
-            }
-        });
-    }
 
     @ExceptionHandler
     ResponseEntity<ErrorResponse> refused(MnsException error, AlibabaCall call) {

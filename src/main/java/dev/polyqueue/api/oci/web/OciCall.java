@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,11 @@ final class OciCall extends ApiCall implements OciCaller {
     @Override
     protected Map<String, String> parameters() {
         return parameters;
+    }
+
+    @Override
+    protected ToIntFunction<String> numberParser() {
+        return Integer::parseInt;
     }
 
     @Override

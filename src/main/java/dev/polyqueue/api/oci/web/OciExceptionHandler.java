@@ -10,16 +10,13 @@ import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import jakarta.validation.ConstraintViolation;
-import java.beans.PropertyEditorSupport;
 import java.util.Arrays;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.ResponseEntity;
 import org.springframework.validation.method.ParameterValidationResult;
-import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
@@ -85,18 +82,5 @@ class OciExceptionHandler {
     ResponseEntity<OciError> unexpected(Throwable failure) {
         log.error("Unexpected error while handling an OCI Queue request", failure);
         return refused(OciErrors.internal());
-    }
-
-    /** Accepts only decimal numbers. Spring would also accept {@code 0x10} and {@code 1 0}. */
-    @InitBinder({"limit", "timeoutInSeconds", "visibilityInSeconds"})
-    void readOnlyDecimalNumbers(WebDataBinder binder) {
-        PropertyEditorSupport decimal = new PropertyEditorSupport() {
-            @Override
-            public void setAsText(String text) {
-                setValue(Integer.valueOf(text));
-            }
-        };
-        binder.registerCustomEditor(Integer.class, decimal);
-        binder.registerCustomEditor(int.class, decimal);
     }
 }

@@ -45,6 +45,7 @@ class XmlReaderTest {
                 "<a>\u00e4</a>",
                 "\u00ff\u00fe\u00fd",
                 "\u00c3<a/>",
+                "<?xml version='1.0' encoding='UTF-8'?><a>\u00e4</a>",
                 "<?xml version='1.0' encoding='US-ASCII'?><a>\u00e4</a>",
                 "<?xml version='1.0' encoding='GBK'?><a>\u00ff\u00ff</a>",
                 "<?xml version='1.0' encoding='nope'?><a/>"
