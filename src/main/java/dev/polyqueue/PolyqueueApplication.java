@@ -2,6 +2,7 @@ package dev.polyqueue;
 
 import dev.polyqueue.launcher.Launcher;
 import dev.polyqueue.platform.FatalErrors;
+import dev.polyqueue.platform.HeadStart;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Usage;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public class PolyqueueApplication {
     }
 
     private static void startServer(List<String> arguments) {
+        HeadStart.begin();
         // Logging is not set up yet, and standard output may be reserved for JSON logs
         System.err.println("Polyqueue is starting");
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
