@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,11 @@ public record Listing(
                         PageToken::key, order == SortOrder.ASC ? ascending : ascending.reversed())
                 .thenComparing(PageToken::id);
         List<T> rest = all.stream()
-                .filter(entry -> after == null || byPosition.compare(position(entry), after) > 0)
-                .sorted(Comparator.comparing(this::position, byPosition))
+                .map(entry -> Map.entry(position(entry), entry))
+                .filter(placed -> after == null || byPosition.compare(placed.getKey(), after) > 0)
+                .sorted(Map.Entry.comparingByKey(byPosition))
                 .limit(limit + 1L)
+                .map(Map.Entry::getValue)
                 .toList();
         return Page.of(rest, limit, last -> position(last).text());
     }
