@@ -81,10 +81,12 @@ class LoadedRowsIT {
                 .isBetween(1L, 4L);
 
         ok(publish);
-        ok(calls.mns(path).PUT(BodyPublishers.ofString("""
+        HttpRequest.Builder subscribe = calls.mns(path).PUT(BodyPublishers.ofString("""
                 <Subscription><Endpoint>acs:mns:cn-hangzhou:1:queues/crowded</Endpoint>
-                <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat></Subscription>""")));
-        assertThat(loads("Subscription", () -> ok(publish))).isBetween(1L, 2L);
+                <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat></Subscription>"""));
+        // Both count, because a push of the first message may read the change before the publish does
+        assertThat(loads("Subscription", () -> Stream.of(subscribe, publish).forEach(RawCalls::ok)))
+                .isBetween(1L, 2L);
         assertThat(ok(calls.mns("/queues/crowded/messages"))).contains("news");
         ok(calls.mns("/topics/crowded").DELETE());
     }
@@ -162,7 +164,8 @@ class LoadedRowsIT {
     void anOciQueueIsReadAndChangedByItselfAndAListingReadsOnlyTheChanges() {
         IntStream.range(0, NEIGHBORS).forEach(i -> createOciQueue("crowded", "neighbor" + i));
         String list = "/queues?compartmentId=crowded";
-        List<String> neighbors = ids(list);
+        List<String> neighbors = new ArrayList<>();
+        server.withoutJobs(() -> neighbors.addAll(ids(list))); // what is read during a refresh is not cached
 
         assertThat(loads("Queue", () -> {
                     String own = createOciQueue("crowded", "own");
