@@ -2,6 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.NewMessage;
@@ -66,6 +67,7 @@ public final class Publisher {
     private final MemoryBudget memory;
     private final UniqueIdGenerator ids;
     private final ClockRegistry clocks;
+    private final Distribution distribution;
     private final Executor lookups;
 
     /**
@@ -81,6 +83,7 @@ public final class Publisher {
             MemoryBudget memory,
             UniqueIdGenerator ids,
             ClockRegistry clocks,
+            Distribution distribution,
             @Qualifier("applicationTaskExecutor") Executor lookups) {
         this.messages = messages;
         this.store = store;
@@ -90,6 +93,7 @@ public final class Publisher {
         this.memory = memory;
         this.ids = ids;
         this.clocks = clocks;
+        this.distribution = distribution;
         this.lookups = lookups;
     }
 
@@ -117,7 +121,7 @@ public final class Publisher {
      * subscription's dead-letter queue instead. Every other delivery is stored as a push and continues in the
      * background.
      *
-     * <p>Blocks only to look up subscribed queues that are not cached. The future fails with
+     * <p>Blocks only to look up subscribed queues that are not cached, and on Citus the topic. The future fails with
      * {@link dev.polyqueue.engine.EngineException}.
      *
      * @param cached the topic as this server knows it. If it turns out to be outdated, nothing is stored
@@ -137,6 +141,10 @@ public final class Publisher {
             Topic cached,
             Supplier<Topic> current,
             BiFunction<Topic, @Nullable VersionCheck, CompletableFuture<T>> attempt) {
+        if (distribution.citus()) {
+            // Only the coordinator has the topic table, and a writer that waited for it would hold up its whole batch
+            return attempt.apply(current.get(), null);
+        }
         return attempt.apply(cached, new VersionCheck(cached))
                 .exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof TopicChangedException
                         ? CompletableFuture.supplyAsync(() -> attempt.apply(current.get(), null), lookups)

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.message.store.JointWrite;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.End;
@@ -23,19 +22,16 @@ import org.springframework.transaction.annotation.Transactional;
 class PushBatchService implements JointWrite.Writer<PushChange> {
 
     private final PushRepository repository;
-    private final TopicLoader topics;
     private final FifoTopicService fifoTopics;
     private final DiskSpace disk;
     private final LockTimeout lockTimeout;
 
     PushBatchService(
             PushRepository repository,
-            TopicLoader topics,
             FifoTopicService fifoTopics,
             DiskSpace disk,
             LockTimeout lockTimeout) {
         this.repository = repository;
-        this.topics = topics;
         this.fifoTopics = fifoTopics;
         this.disk = disk;
         this.lockTimeout = lockTimeout;
@@ -85,15 +81,13 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
         return applied;
     }
 
-    /** One statement serves the whole batch. On Citus, only the coordinator has the topic table. */
+    /** One statement serves the whole batch. */
     private void decide(List<VersionCheck> checks) {
         if (checks.isEmpty()) {
             return;
         }
         Set<Long> ids = checks.stream().map(VersionCheck::topicId).collect(Collectors.toSet());
-        Set<TopicVersion> current = AnyNode.isAllowed()
-                ? AnyNode.suspend(() -> topics.versionsSeparately(ids))
-                : repository.topicVersions(ids);
+        Set<TopicVersion> current = repository.topicVersions(ids);
         checks.forEach(check -> check.compareWith(current));
     }
 

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Reads topics and subscriptions from the database. */
@@ -19,19 +18,16 @@ class TopicLoader {
 
     private final TopicRepository topics;
     private final SubscriptionRepository subscriptions;
-    private final PushRepository pushes;
     private final EntityManager entities;
     private final ChangeCounter changes;
 
     TopicLoader(
             TopicRepository topics,
             SubscriptionRepository subscriptions,
-            PushRepository pushes,
             EntityManager entities,
             ChangeCounter changes) {
         this.topics = topics;
         this.subscriptions = subscriptions;
-        this.pushes = pushes;
         this.entities = entities;
         this.changes = changes;
     }
@@ -44,12 +40,6 @@ class TopicLoader {
     @Transactional(readOnly = true)
     Optional<TopicVersion> version(long id) {
         return topics.findVersion(id);
-    }
-
-    /** The current versions of those of the topics that still exist, read in a new transaction. */
-    @Transactional(readOnly = true, propagation = Propagation.REQUIRES_NEW)
-    Set<TopicVersion> versionsSeparately(Set<Long> ids) {
-        return pushes.topicVersions(ids);
     }
 
     /**

@@ -26,7 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Creates, changes, lists and deletes topics and their subscriptions. A change takes effect on this server when its
- * transaction commits. On other servers, it applies to the next publish, and to pending pushes within a second.
+ * transaction commits. Other servers see it within a second, but store no publish by an outdated topic.
  */
 @Service
 public class TopicService {
