@@ -31,6 +31,12 @@ class QueueStatementsIT {
                 .isEqualTo(CREATE_AND_DELETE);
     }
 
+    @Test
+    void creatingAnExistingQueueAgainRunsNoStatement() {
+        assertThat(statements(() -> ok(calls.sqs("CreateQueue&QueueName=created-before-each-send"))))
+                .isZero();
+    }
+
     /** The lowest of several counts, because a queue's deletion also makes the server refresh its caches. */
     private long statements(Runnable requests) {
         Statistics hibernate = server.bean(EntityManagerFactory.class)

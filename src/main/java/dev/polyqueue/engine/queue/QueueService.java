@@ -81,6 +81,11 @@ public class QueueService {
         return cache.find(key);
     }
 
+    /** Whether {@link #find} would answer without the database. */
+    public boolean isCached(QueueKey key) {
+        return cache.cached(key).isPresent();
+    }
+
     /** Returns the current state of a queue after the given copy has turned out to be outdated. */
     public Optional<Queue> findAgain(Queue queue) {
         cache.invalidate(queue);
