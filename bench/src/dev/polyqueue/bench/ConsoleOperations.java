@@ -21,8 +21,10 @@ record ConsoleOperations(Caller c) {
         sqs.send(orders, c.size());
         sqs.send(sqs.create("dead", ""), c.size());
         String fifo = sqs.create("orders.fifo", "'FifoQueue':'true','ContentBasedDeduplication':'true'");
-        c.repeat(c.size(), i -> c.call(
-                SqsOperations.on(fifo, "SendMessage", "'MessageBody':'" + i + "','MessageGroupId':'" + i + "'")));
+        c.repeat(
+                c.size(),
+                i -> c.call(SqsOperations.on(
+                        fifo, "SendMessage", "'MessageBody':'" + i + "','MessageGroupId':'" + i + "'")));
         new SnsOperations(c).createTopics(sqs.arn(orders));
         new OciApi(2).createQueue(c.client(), "grouped");
         return Stream.of(overviews(), queues(sqs), messages(sqs), topics())
@@ -83,7 +85,11 @@ record ConsoleOperations(Caller c) {
                     get("showPastMessage", "/tail/message?account=000000000000&id=" + sent.value("id"));
                     String key = time("replaceMessage", "POST", message + "/replace", HELLO)
                             .value("key");
-                    time("changeMessages", "POST", ORDERS + "/actions", "{'action':'delete','messages':['" + key + "']}")
+                    time(
+                                    "changeMessages",
+                                    "POST",
+                                    ORDERS + "/actions",
+                                    "{'action':'delete','messages':['" + key + "']}")
                             .require("\"done\":1");
                 },
                 () -> sqs.withDeadLetters(name -> {

@@ -7,7 +7,8 @@ import java.util.Map;
 final class CycleOperations {
 
     private static final String NAME = "Send, receive and delete";
-    private static final Map<String, Api> APIS = Map.of("SQS", new SqsApi(false), "OCI", new OciApi(1), "MNS", new MnsApi());
+    private static final Map<String, Api> APIS =
+            Map.of("SQS", new SqsApi(false), "OCI", new OciApi(1), "MNS", new MnsApi());
 
     static final List<Suite> SUITES = List.of(Suite.of(NAME, CycleOperations::scenarios));
 

@@ -54,7 +54,8 @@ record LambdaOperations(Caller c) {
                 () -> time("ListEventSourceMappings, a page", "GET", MAPPINGS + "?MaxItems=5", ""),
                 () -> time("ListEventSourceMappings, by function", "GET", MAPPINGS + "?FunctionName=billing", ""),
                 () -> time("GetEventSourceMapping", "GET", mapping, ""),
-                () -> c.repeat(2, i -> time("UpdateEventSourceMapping", "PUT", mapping, "{'BatchSize':" + (i + 1) + "}")),
+                () -> c.repeat(
+                        2, i -> time("UpdateEventSourceMapping", "PUT", mapping, "{'BatchSize':" + (i + 1) + "}")),
                 () -> {
                     String tags = "/2017-03-31/tags/" + created.value("EventSourceMappingArn");
                     time("TagResource", "POST", tags, "{'Tags':{'team':'shop'}}");

@@ -49,17 +49,20 @@ record MnsOperations(Caller c) {
                     time("DeleteQueue", "DELETE", queue, "");
                 },
                 () -> time("GetQueueAttributes", "GET", QUEUE, ""),
-                () -> c.repeat(2, i -> time(
-                        "SetQueueAttributes",
-                        "PUT",
-                        QUEUE + OVERRIDE,
-                        document("Queue", "<VisibilityTimeout>6" + i + "</VisibilityTimeout>"))),
+                () -> c.repeat(
+                        2,
+                        i -> time(
+                                "SetQueueAttributes",
+                                "PUT",
+                                QUEUE + OVERRIDE,
+                                document("Queue", "<VisibilityTimeout>6" + i + "</VisibilityTimeout>"))),
                 () -> list("ListQueue", "/queues"),
                 () -> {
                     time("SendMessage", "POST", MESSAGES, document("Message", BODY));
                     time("PeekMessage", "GET", MESSAGES + "?peekonly=true", "");
                     Response received = time("ReceiveMessage", "GET", MESSAGES, "");
-                    Response changed = time("ChangeMessageVisibility", "PUT", held(received) + "&VisibilityTimeout=90", "");
+                    Response changed =
+                            time("ChangeMessageVisibility", "PUT", held(received) + "&VisibilityTimeout=90", "");
                     time("DeleteMessage", "DELETE", held(changed), "");
                 },
                 () -> {
@@ -88,11 +91,13 @@ record MnsOperations(Caller c) {
                     time("DeleteTopic", "DELETE", topic, "");
                 },
                 () -> time("GetTopicAttributes", "GET", TOPIC, ""),
-                () -> c.repeat(2, i -> time(
-                        "SetTopicAttributes",
-                        "PUT",
-                        TOPIC + OVERRIDE,
-                        document("Topic", "<MaximumMessageSize>6000" + i + "</MaximumMessageSize>"))),
+                () -> c.repeat(
+                        2,
+                        i -> time(
+                                "SetTopicAttributes",
+                                "PUT",
+                                TOPIC + OVERRIDE,
+                                document("Topic", "<MaximumMessageSize>6000" + i + "</MaximumMessageSize>"))),
                 () -> list("ListTopic", "/topics"),
                 () -> {
                     String path = TOPIC + "/subscriptions/" + c.newName();
@@ -118,11 +123,19 @@ record MnsOperations(Caller c) {
                     timeJson("DeleteMessage", "DELETE", held(changed), "");
                 },
                 () -> {
-                    timeJson("BatchSendMessage", "POST", MESSAGES, "{'Messages':[" + join(10, ",", i -> JSON_MESSAGE) + "]}");
+                    timeJson(
+                            "BatchSendMessage",
+                            "POST",
+                            MESSAGES,
+                            "{'Messages':[" + join(10, ",", i -> JSON_MESSAGE) + "]}");
                     timeJson("BatchPeekMessage", "GET", MESSAGES + "?peekonly=true&numOfMessages=10", "");
                     List<String> handles = timeJson("BatchReceiveMessage", "GET", MESSAGES + "?numOfMessages=10", "")
                             .values("ReceiptHandle", 10);
-                    timeJson("BatchDeleteMessage", "DELETE", MESSAGES, "{'ReceiptHandles':['" + String.join("','", handles) + "']}");
+                    timeJson(
+                            "BatchDeleteMessage",
+                            "DELETE",
+                            MESSAGES,
+                            "{'ReceiptHandles':['" + String.join("','", handles) + "']}");
                 },
                 () -> timeJson("PublishMessage", "POST", TOPIC + "/messages", JSON_MESSAGE));
     }

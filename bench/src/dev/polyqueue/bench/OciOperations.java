@@ -25,7 +25,8 @@ record OciOperations(Caller c) {
         c.repeat(c.size() / 10, i -> c.call(put(queue, 10, any -> MESSAGE)));
         String empty = create("empty", "");
         String grouped = create("grouped", GROUPS).substring("/queues/".length());
-        String work = "/workRequests/" + get("/workRequests?limit=1&" + COMPARTMENT).value("id");
+        String work =
+                "/workRequests/" + get("/workRequests?limit=1&" + COMPARTMENT).value("id");
         String messages = queue + "/messages";
         return List.of(
                 () -> {

@@ -35,7 +35,8 @@ final class OperationsReport {
 
     void addFailure(String contender, String row, int size, String reason) {
         String line = "`%s` at %s, size %d: `%s`"
-                .formatted(contender, row, size, StringUtils.abbreviate(StringUtils.normalizeSpace(reason), MAX_REASON));
+                .formatted(
+                        contender, row, size, StringUtils.abbreviate(StringUtils.normalizeSpace(reason), MAX_REASON));
         if (failures.putIfAbsent(new Failure(contender, row), line) == null) {
             Benchmark.log(line);
         }

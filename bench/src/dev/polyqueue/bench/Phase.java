@@ -62,8 +62,8 @@ final class Phase {
     }
 
     void report() {
-        scenarios.forEach(scenario ->
-                scenario.millis.forEach((operation, millis) -> report.add(row(operation), suite, size, caller.name(), millis)));
+        scenarios.forEach(scenario -> scenario.millis.forEach(
+                (operation, millis) -> report.add(row(operation), suite, size, caller.name(), millis)));
     }
 
     private String row(String operation) {

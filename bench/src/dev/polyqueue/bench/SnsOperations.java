@@ -27,7 +27,9 @@ record SnsOperations(Caller c) {
         String subscription = "SubscriptionArn=" + subscribe(topic, queue);
         String other = sqs.arn(sqs.create("other", ""));
         return List.of(
-                () -> time("DeleteTopic", "TopicArn=" + time("CreateTopic", "Name=" + c.newName()).value("TopicArn")),
+                () -> time(
+                        "DeleteTopic",
+                        "TopicArn=" + time("CreateTopic", "Name=" + c.newName()).value("TopicArn")),
                 () -> c.time("ListTopics, up to 100", sns("ListTopics", "")),
                 () -> time("GetTopicAttributes", topic),
                 () -> time("SetTopicAttributes", topic + "&AttributeName=DisplayName&AttributeValue=" + c.newName()),
@@ -77,7 +79,8 @@ record SnsOperations(Caller c) {
                 () -> {
                     if (!c.isPeer()) { // moto's certificate is at Amazon, and it sends no confirmation to a queue
                         c.call(sns("Publish", topic + "&Message=Hello"));
-                        String path = URI.create(consume(url, 1).value("SigningCertURL")).getPath();
+                        String path = URI.create(consume(url, 1).value("SigningCertURL"))
+                                .getPath();
                         c.time("GetSigningCertificate", new Request("GET", path, "", ""));
                         confirm(topic);
                     }
@@ -92,7 +95,8 @@ record SnsOperations(Caller c) {
         subscribe(topic, c.call(asPartner(attributes)).value("QueueArn"));
         String token = body(c.call(asPartner(SqsOperations.on(url, "ReceiveMessage", "'WaitTimeSeconds':10"))))
                 .value("Token");
-        String subscription = time("ConfirmSubscription", topic + "&Token=" + token).value("SubscriptionArn");
+        String subscription =
+                time("ConfirmSubscription", topic + "&Token=" + token).value("SubscriptionArn");
         c.call(sns("Unsubscribe", "SubscriptionArn=" + subscription));
         c.call(asPartner(SqsOperations.on(url, "DeleteQueue", "")));
     }
@@ -126,7 +130,9 @@ record SnsOperations(Caller c) {
     String createTopics(String queueArn) {
         c.repeat(c.size(), i -> createTopic("topic-" + i));
         String arn = createTopic("events");
-        c.repeat(c.size(), i -> subscribe("TopicArn=" + arn + filter("{'customer':['c" + i + "']}"), queueArn + "-" + i));
+        c.repeat(
+                c.size(),
+                i -> subscribe("TopicArn=" + arn + filter("{'customer':['c" + i + "']}"), queueArn + "-" + i));
         return arn;
     }
 

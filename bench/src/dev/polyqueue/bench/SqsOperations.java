@@ -40,7 +40,10 @@ record SqsOperations(Caller c) {
                     time("UntagQueue", url, "'TagKeys':['team']");
                 },
                 () -> {
-                    time("AddPermission", url, "'Label':'a','AWSAccountIds':['111122223333'],'Actions':['SendMessage']");
+                    time(
+                            "AddPermission",
+                            url,
+                            "'Label':'a','AWSAccountIds':['111122223333'],'Actions':['SendMessage']");
                     time("RemovePermission", url, "'Label':'a'");
                 },
                 () -> {

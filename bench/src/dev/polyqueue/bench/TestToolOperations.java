@@ -31,7 +31,8 @@ record TestToolOperations(Caller c) {
                 () -> get("findRequests", "/requests?queue=orders&action=SendMessage&atLeast=1"),
                 () -> get("awaitIdle", "/queues/queue-0/idle"),
                 () -> {
-                    String path = "/faults/" + time("addFault", "POST", "/faults", fault).value("id");
+                    String path = "/faults/"
+                            + time("addFault", "POST", "/faults", fault).value("id");
                     get("listFaults", "/faults");
                     get("getFault", path);
                     time("removeFault", "DELETE", path, "");
@@ -97,11 +98,13 @@ record TestToolOperations(Caller c) {
                         queues + "\\nsns: {topics: [{name: events, subscriptions: [" + each("{queue: q-%d}") + "]}]}"),
                 () -> declare(
                         "trigger and its queue",
-                        queues + "\\nlambda: {functions: [{name: billing, triggers: [" + each("{queue: q-%d}") + "]}]}"));
+                        queues + "\\nlambda: {functions: [{name: billing, triggers: [" + each("{queue: q-%d}")
+                                + "]}]}"));
     }
 
     private void declare(String thing, String file) {
-        Response created = c.cpuPerThing("CPU time per " + thing, request("POST", "/accounts", "{'queues':'" + file + "'}"));
+        Response created =
+                c.cpuPerThing("CPU time per " + thing, request("POST", "/accounts", "{'queues':'" + file + "'}"));
         c.call(request("DELETE", "/accounts/" + created.value("account"), ""));
     }
 

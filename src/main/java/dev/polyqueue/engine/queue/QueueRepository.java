@@ -36,7 +36,8 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @Query("select q from QueueEntity q left join fetch q.consumerGroups where q.id in :ids order by q.queueKey.name")
     List<QueueEntity> findByIdInOrderByQueueKeyName(List<Long> ids);
 
-    @Query("select q from QueueEntity q left join fetch q.consumerGroups where q.queueKey.account = :account order by q.id")
+    @Query(
+            "select q from QueueEntity q left join fetch q.consumerGroups where q.queueKey.account = :account order by q.id")
     List<QueueEntity> findByQueueKeyAccountOrderById(String account);
 
     /** @param characters the length of the attributes and tags of the queue and its consumer groups */

@@ -26,11 +26,7 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
     private final DiskSpace disk;
     private final LockTimeout lockTimeout;
 
-    PushBatchService(
-            PushRepository repository,
-            FifoTopicService fifoTopics,
-            DiskSpace disk,
-            LockTimeout lockTimeout) {
+    PushBatchService(PushRepository repository, FifoTopicService fifoTopics, DiskSpace disk, LockTimeout lockTimeout) {
         this.repository = repository;
         this.fifoTopics = fifoTopics;
         this.disk = disk;

@@ -31,7 +31,10 @@ final class MemberIndex {
      * @param index that of its value, if it has one
      */
     record LargeMember(
-            String name, int end, boolean isScalar, @Nullable MemberIndex index) {}
+            String name,
+            int end,
+            boolean isScalar,
+            @Nullable MemberIndex index) {}
 
     /** Sorted. The high half of each is the hash code of the name up to its first dot, and the low half the offset. */
     private final long[] members;

@@ -48,7 +48,9 @@ class MessagePresenceRepository {
         shards.split(groups, group -> group.queue().id())
                 .forEach(shard -> found.addAll(shard.sql(jdbc, WITH_MESSAGES)
                         .param("consumerGroupId", ints(shard.rows(), Group::id))
-                        .param("fifo", booleans(shard.rows(), group -> group.queue().isFifo()))
+                        .param(
+                                "fifo",
+                                booleans(shard.rows(), group -> group.queue().isFifo()))
                         .query((row, n) -> row.getInt("consumer_group_id"))
                         .list()));
         return found;

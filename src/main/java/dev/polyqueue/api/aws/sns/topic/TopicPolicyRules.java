@@ -51,7 +51,8 @@ final class TopicPolicyRules {
                 throw SnsError.invalidAttribute("Policy statement must apply to a single resource!");
             }
         }
-        if (statements.isEmpty() || !statements.stream().map(PolicyElement::value).allMatch(JsonNode::isObject)) {
+        if (statements.isEmpty()
+                || !statements.stream().map(PolicyElement::value).allMatch(JsonNode::isObject)) {
             throw SnsError.invalidAttribute("Policy: must have statements");
         }
     }

@@ -146,8 +146,11 @@ public class SqsQueueService implements ServerState {
     private void createOrCompare(QueueDraft draft, Map<String, String> sent, Map<QueueAttribute, String> wanted) {
         // Creating the queue also tells whether it exists. Only a rule that refuses new queues must know that earlier.
         boolean mayBeRefused =
-                !sent.getOrDefault(QueueAttribute.REDRIVE_POLICY.wireName(), "").isEmpty() || afterDeletion.isRunning(draft.key());
-        if (!mayBeRefused && !queues.isCached(draft.key()) && queues.create(draft).isPresent()) {
+                !sent.getOrDefault(QueueAttribute.REDRIVE_POLICY.wireName(), "").isEmpty()
+                        || afterDeletion.isRunning(draft.key());
+        if (!mayBeRefused
+                && !queues.isCached(draft.key())
+                && queues.create(draft).isPresent()) {
             return;
         }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
