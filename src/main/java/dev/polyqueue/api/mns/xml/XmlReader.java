@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -41,12 +40,6 @@ public final class XmlReader {
     private static final Pattern ATTRIBUTE = Pattern.compile("=\\s*+[\"']");
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-    /** How the SDKs' documents begin. Detecting their encoding would take as long as parsing them. */
-    private static final Pattern UTF_8_START = Pattern.compile(
-            "<[A-Za-z]|<\\?xml version=.1\\.0.( encoding=.(?i:utf-8).)?( standalone=.(yes|no).)? ?\\?>");
-
-    private static final int START_BYTES = 64;
 
     private static final XMLInputFactory FACTORY = factory();
 
@@ -111,27 +104,17 @@ public final class XmlReader {
      * the library's reader hides them, so the library only finds the encoding.
      */
     private static String decode(byte[] document) {
-        try {
-            String text = encodingOf(document)
+        try (XmlStreamReader detector = XmlStreamReader.builder()
+                .setByteArray(document)
+                .setLenient(false)
+                .get()) {
+            String text = Charset.forName(detector.getEncoding())
                     .newDecoder()
                     .decode(ByteBuffer.wrap(document))
                     .toString();
             return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         } catch (IOException notText) {
             throw MnsErrors.malformedXml();
-        }
-    }
-
-    private static Charset encodingOf(byte[] document) throws IOException {
-        String start = new String(document, 0, Math.min(document.length, START_BYTES), StandardCharsets.ISO_8859_1);
-        if (UTF_8_START.matcher(start).lookingAt()) {
-            return StandardCharsets.UTF_8;
-        }
-        try (XmlStreamReader detector = XmlStreamReader.builder()
-                .setByteArray(document)
-                .setLenient(false)
-                .get()) {
-            return Charset.forName(detector.getEncoding());
         }
     }
 
