@@ -268,11 +268,13 @@ class TlsIT {
 
     @Test
     void aSpringBootSslBundleWorksToo() throws Exception {
+        Path crt = directory.resolve("bundle.crt"); // Spring Boot reads these itself, and knows no UTF-16
+        Path key = directory.resolve("bundle.key");
+        certificate.write(crt, key);
         try (TestServer own = TestServer.start(
                 "server.ssl.bundle=own",
-                "spring.ssl.bundle.pem.own.keystore.certificate="
-                        + certificateFile().toUri(),
-                "spring.ssl.bundle.pem.own.keystore.private-key=" + keyFile().toUri())) {
+                "spring.ssl.bundle.pem.own.keystore.certificate=" + crt.toUri(),
+                "spring.ssl.bundle.pem.own.keystore.private-key=" + key.toUri())) {
             assertThat(certificateOf(own, certificate)).isEqualTo(certificate.certificate);
         }
     }
