@@ -29,7 +29,7 @@ FROM (
         FROM queue WHERE provider = 'OCI'
         UNION ALL
         SELECT account, left(split_part(attributes ->> 'resource', '.', 5), 30),
-               substring(attributes ->> 'lastState' FROM '"displayName":("(?:[^"\\]|\\[^u])*")')::jsonb #>> '{}',
+               substring(attributes ->> 'lastState' FROM E'"displayName":("(?:[^"\\\\]|\\\\[^u])*")')::jsonb #>> '{}',
                accepted_at
         FROM work_request WHERE attributes ? 'lastState'
     ) AS names ORDER BY account, prefix, named_at DESC
@@ -58,7 +58,7 @@ DECLARE
 BEGIN
     -- jsonb cannot hold a zero character or a lone surrogate, and no target has one
     FOR stored IN SELECT id,
-                         regexp_replace(attributes ->> 'RedrivePolicy', '\\u(0000|d[89a-f])', '\\u0020', 'gi') AS policy
+                         regexp_replace(attributes ->> 'RedrivePolicy', E'\\\\u(0000|d[89a-f])', E'\\\\u0020', 'gi') AS policy
                   FROM subscription WHERE attributes ? 'RedrivePolicy' LOOP
         BEGIN
             UPDATE subscription

@@ -107,7 +107,7 @@ CREATE INDEX deleted_resource_work_request ON deleted_resource (work_request_id)
 -- in for it meanwhile.
 WITH deletion AS MATERIALIZED (
     SELECT id, account, owner, operation, accepted_at, attributes ->> 'resource' AS resource,
-           replace(attributes ->> 'lastState', '\u0000', '\u0001zero-4c1f9e')::jsonb AS state
+           replace(attributes ->> 'lastState', E'\\u0000', E'\\u0001zero-4c1f9e')::jsonb AS state
     FROM work_request WHERE attributes ->> 'lastState' IS NOT NULL
 ), resource AS (
     SELECT deletion.*, 'QUEUE' AS kind, resource AS ocid, state AS own, '[]'::jsonb AS own_group
@@ -135,7 +135,7 @@ SELECT DISTINCT ON (account, kind, ocid)
        id,
        replace(jsonb_set(state, '{allConsumerGroups}',
                          jsonb_build_array(state #> '{allConsumerGroups,0}') || own_group)::text,
-               '\u0001zero-4c1f9e', '\u0000')
+               E'\\u0001zero-4c1f9e', E'\\u0000')
 FROM resource
 ORDER BY account, kind, ocid, accepted_at DESC, id DESC;
 
