@@ -28,15 +28,16 @@ final class Operations implements Callable<Integer> {
     static final String BASELINE = "baseline";
     static final String MOTO = "moto";
 
+    /** The suites that are compared with other products come last, when the JIT compiler has had the most time. */
     private static final List<Suite> SUITES = Stream.of(
-                    SqsOperations.SUITES,
-                    SnsOperations.SUITES,
-                    LambdaOperations.SUITES,
+                    ConsoleOperations.SUITES,
+                    TestToolOperations.SUITES,
                     OciOperations.SUITES,
                     MnsOperations.SUITES,
                     CycleOperations.SUITES,
-                    ConsoleOperations.SUITES,
-                    TestToolOperations.SUITES)
+                    LambdaOperations.SUITES,
+                    SnsOperations.SUITES,
+                    SqsOperations.SUITES)
             .flatMap(List::stream)
             .toList();
 
