@@ -3,12 +3,14 @@ package dev.polyqueue.resilience;
 import static dev.polyqueue.resilience.RawCalls.MAPPINGS;
 import static dev.polyqueue.resilience.RawCalls.element;
 import static dev.polyqueue.resilience.RawCalls.ok;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.Functions;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
@@ -184,6 +186,37 @@ class LoadedRowsIT {
                     .containsExactly(neighbors.get(0));
         });
         ids(list).forEach(id -> oci.delete("/queues/" + id).accepted());
+    }
+
+    @Test
+    void aCheckReadsOnlyTheQueuesThatHaveChanged() {
+        String file = IntStream.range(0, NEIGHBORS)
+                .mapToObj(i -> "{name: q" + i + "}")
+                .collect(joining(", "));
+        String created = ok(calls.post("/_polyqueue/accounts", "{\"queues\": \"sqs: {queues: [" + file + "]}\"}"));
+        String account = StringUtils.substringBetween(created, "\"account\":\"", "\"");
+        HttpRequest.Builder check = calls.request("/_polyqueue/events?queue=q0&account=" + account);
+
+        try {
+            // What is read during a refresh is not cached
+            server.withoutJobs(() -> ok(calls.post("/_polyqueue/reset?account=" + account, "")));
+            assertThat(loads("Queue", () -> ok(check))).isZero();
+
+            server.withoutJobs(() -> {
+                server.database().jdbc().update("""
+                        UPDATE queue SET version = version + 1, visibility_timeout_ms = 7000
+                        WHERE account = ? AND name = 'q1'""", account);
+                assertThat(server.bean(QueueService.class).outlines(account))
+                        .as("a change that nothing has announced")
+                        .hasSize(NEIGHBORS)
+                        .filteredOn(
+                                queue -> queue.settings().visibilityTimeout().toSeconds() == 7)
+                        .extracting(queue -> queue.key().name())
+                        .containsExactly("q1");
+            });
+        } finally {
+            ok(calls.request("/_polyqueue/accounts/" + account).DELETE());
+        }
     }
 
     @Test

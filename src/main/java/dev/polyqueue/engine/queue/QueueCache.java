@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.citus.AnyNode;
+import dev.polyqueue.engine.queue.QueueRepository.Keyed;
 import dev.polyqueue.engine.queue.QueueRepository.Listed;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DefinitionCache;
@@ -8,13 +9,16 @@ import dev.polyqueue.engine.transaction.DefinitionWeights;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -61,8 +65,8 @@ public class QueueCache {
         Map<Long, Queue> byId = new HashMap<>();
         List<Long> missing = new ArrayList<>();
         for (Listed listed : page) {
-            cache.cached(new QueueKey(listing.provider(), listing.account(), listing.region(), listed.name()))
-                    .filter(queue -> queue.id() == listed.id() && queue.version() == listed.version())
+            QueueKey key = new QueueKey(listing.provider(), listing.account(), listing.region(), listed.name());
+            cachedVersion(key, listed.id(), listed.version())
                     .ifPresentOrElse(queue -> byId.put(queue.id(), queue), () -> missing.add(listed.id()));
         }
         if (!missing.isEmpty()) {
@@ -72,6 +76,30 @@ public class QueueCache {
                 .map(listed -> byId.get(listed.id()))
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /**
+     * Passes each queue in its current state to the action. Reads only those whose version is not cached, a few at a
+     * time, so that their whole definitions are never in memory together.
+     *
+     * @param account null for all accounts
+     */
+    void forEach(@Nullable String account, Consumer<Queue> action) {
+        List<Long> missing = new ArrayList<>();
+        for (Keyed keyed : loader.keys(account)) {
+            cachedVersion(keyed.key(), keyed.id(), keyed.version())
+                    .ifPresentOrElse(action, () -> missing.add(keyed.id()));
+        }
+        Iterator<List<Long>> chunks = loader.chunks(missing).iterator();
+        if (chunks.hasNext()) {
+            // Only one chunk, because a transaction holds all that it will cache until it commits
+            cache.loadAll(Queue::key, () -> loader.findAll(chunks.next())).forEach(action);
+        }
+        chunks.forEachRemaining(ids -> loader.findAll(ids).forEach(action));
+    }
+
+    private Optional<Queue> cachedVersion(QueueKey key, long id, long version) {
+        return cache.cached(key).filter(queue -> queue.id() == id && queue.version() == version);
     }
 
     private Optional<Queue> read(QueueKey key) {

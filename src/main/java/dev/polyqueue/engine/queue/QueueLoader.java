@@ -1,17 +1,16 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.queue.QueueRepository.Keyed;
 import dev.polyqueue.engine.queue.QueueRepository.Size;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -69,36 +68,34 @@ public class QueueLoader {
         return queues;
     }
 
-    /** Sorts by ID. */
-    List<Queue> outlines(@Nullable String account) {
-        List<Queue> outlines = new ArrayList<>();
-        forEach(account, queue -> outlines.add(queue.outline()));
-        outlines.sort(Comparator.comparingLong(Queue::id));
-        return outlines;
+    /** @param account null for all accounts */
+    List<Keyed> keys(@Nullable String account) {
+        return transactions.call(() -> repository.findKeys(account));
     }
 
-    /** Reads a few queues at a time, so that their whole definitions are never in memory together. */
-    void forEach(@Nullable String account, Consumer<Queue> action) {
-        List<Long> ids = new ArrayList<>();
+    /** Splits queues into chunks that are small enough for {@link #findAll}, however large their definitions are. */
+    List<List<Long>> chunks(List<Long> ids) {
+        List<List<Long>> chunks = new ArrayList<>();
+        List<Long> chunk = new ArrayList<>();
         long characters = 0;
-        List<Size> all = transactions.call(() -> repository.findSizes(account));
+        Stream<Size> all = inChunks(ids, some -> transactions.call(() -> repository.findSizes(some)));
         for (Iterator<Size> sizes = all.iterator(); sizes.hasNext(); ) {
             Size size = sizes.next();
-            ids.add(size.id());
+            chunk.add(size.id());
             characters += size.characters();
-            if (!sizes.hasNext() || ids.size() == IDS_PER_QUERY || characters >= CHARACTERS_PER_QUERY) {
-                transactions.call(() -> findAll(ids)).forEach(action);
-                ids.clear();
+            if (!sizes.hasNext() || chunk.size() == IDS_PER_QUERY || characters >= CHARACTERS_PER_QUERY) {
+                chunks.add(chunk);
+                chunk = new ArrayList<>();
                 characters = 0;
             }
         }
+        return chunks;
     }
 
-    /** Must be called in a transaction. */
     List<Queue> findAll(List<Long> ids) {
-        return repository.findByIdInOrderByQueueKeyName(ids).stream()
+        return transactions.call(() -> repository.findByIdInOrderByQueueKeyName(ids).stream()
                 .map(this::detach)
-                .toList();
+                .toList());
     }
 
     /** The current versions of those of the queues that still exist. */

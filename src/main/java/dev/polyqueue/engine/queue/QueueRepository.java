@@ -48,9 +48,17 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
                 + (select coalesce(sum(length(cast(g.attributes as String)) + length(cast(g.tags as String))), 0L)
                    from ConsumerGroupEntity g where g.queue.id = q.id)
             from QueueEntity q
+            where q.id in :ids
+            """)
+    List<Size> findSizes(List<Long> ids);
+
+    record Keyed(long id, long version, QueueKey key) {}
+
+    @Query("""
+            select q.id, q.version, q.queueKey from QueueEntity q
             where :account is null or q.queueKey.account = :account
             """)
-    List<Size> findSizes(@Nullable String account);
+    List<Keyed> findKeys(@Nullable String account);
 
     @Query("""
             select q from QueueEntity q left join fetch q.consumerGroups

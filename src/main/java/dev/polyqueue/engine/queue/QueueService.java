@@ -11,6 +11,8 @@ import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -287,7 +289,7 @@ public class QueueService {
         before.forEach(queue -> cache.forget(queue.key()));
         wakeupNotifier.notifyQueuesChanged();
         // Whole queues, because waiting receivers keep them
-        loader.forEach(account, now -> {
+        cache.forEach(account, now -> {
             Queue old = remaining.remove(now.id());
             if (old != null) {
                 listeners.forEach(listener -> listener.consumerGroupsReplaced(old, now));
@@ -352,13 +354,16 @@ public class QueueService {
     }
 
     /**
-     * The {@linkplain Queue#outline outlines} of an account's queues, in any API and region.
+     * The {@linkplain Queue#outline outlines} of an account's queues, in any API and region, sorted by ID.
      *
      * @param account null for all accounts
      */
     @Transactional(readOnly = true)
     public List<Queue> outlines(@Nullable String account) {
-        return loader.outlines(account);
+        List<Queue> outlines = new ArrayList<>();
+        cache.forEach(account, queue -> outlines.add(queue.outline()));
+        outlines.sort(Comparator.comparingLong(Queue::id));
+        return outlines;
     }
 
     /**
