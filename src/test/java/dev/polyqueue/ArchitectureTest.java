@@ -71,6 +71,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.InitBinder;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.databind.ObjectMapper;
@@ -640,4 +641,13 @@ class ArchitectureTest {
             .should()
             .haveRawReturnType(BARE_PLURAL)
             .because("a bean's name should say its role");
+
+    @ArchTest
+    static final ArchRule NO_API_HAS_A_BINDER_METHOD = noMethods()
+            .that()
+            .areDeclaredInClassesThat()
+            .resideInAPackage("dev.polyqueue.api..")
+            .should()
+            .beAnnotatedWith(InitBinder.class)
+            .because("Spring searches its annotations again for every request; see ApiBinderFactory");
 }

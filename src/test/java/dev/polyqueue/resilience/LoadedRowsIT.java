@@ -214,6 +214,9 @@ class LoadedRowsIT {
                         .extracting(queue -> queue.key().name())
                         .containsExactly("q1");
             });
+            assertThat(loads("Queue", () -> ok(check)))
+                    .as("it is read only once")
+                    .isZero();
         } finally {
             ok(calls.request("/_polyqueue/accounts/" + account).DELETE());
         }

@@ -629,7 +629,7 @@ class MemoryLimitIT {
                 .mapToObj(i -> Clients.createQueue(sqs, "padded-" + i))
                 .toList();
         database.jdbc().update("""
-                UPDATE queue SET attributes = attributes || jsonb_build_object('RedriveAllowPolicy',
+                UPDATE queue SET version = version + 1, attributes = attributes || jsonb_build_object('RedriveAllowPolicy',
                     '{"redrivePermission":"allowAll"}' || repeat(' ', 1250000))
                 WHERE name LIKE 'padded-%'""");
 
