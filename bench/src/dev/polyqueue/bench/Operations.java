@@ -73,8 +73,8 @@ final class Operations implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "Maximum warm-up per suite and contender (${DEFAULT-VALUE})")
-    private int warmUp = 7;
+            description = "Maximum warm-up per suite, for Polyqueue (${DEFAULT-VALUE})")
+    private int warmUp = 5;
 
     @Option(names = "--turns", paramLabel = "N", description = "Turns per size and contender (${DEFAULT-VALUE})")
     private int turns = 8;
@@ -140,10 +140,19 @@ final class Operations implements Callable<Integer> {
             return;
         }
         fill(suite, suite.small(), chosen::contains)
-                .forEach(phase -> phase.run(MAX_WARM_UP_ROUNDS, Duration.ofSeconds(warmUp)));
+                .forEach(phase -> phase.run(MAX_WARM_UP_ROUNDS, warmUp(phase.contender())));
         measure(suite, suite.small(), chosen::contains, turns / 2);
         measure(suite, suite.large(), chosen::contains, turns);
         measure(suite, suite.small(), chosen::contains, turns - turns / 2);
+    }
+
+    /** Earlier suites warm up Polyqueue, but ElasticMQ has only one. moto has no JIT compiler. */
+    private Duration warmUp(String contender) {
+        return switch (contender) {
+            case MOTO -> Duration.ZERO;
+            case Benchmark.PEER -> Duration.ofSeconds(4L * warmUp);
+            default -> Duration.ofSeconds(warmUp);
+        };
     }
 
     private void measure(Suite suite, int size, IntPredicate chosen, int turnCount) {

@@ -43,6 +43,10 @@ final class Phase {
         });
     }
 
+    String contender() {
+        return caller.name();
+    }
+
     /** Runs every scenario once, and again until either limit is reached. */
     void run(int maxRounds, Duration maxDuration) {
         Instant deadline = Instant.now().plus(maxDuration);
