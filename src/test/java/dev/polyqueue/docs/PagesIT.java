@@ -66,6 +66,7 @@ class PagesIT {
             "docs/guides/mns.md",
             List.of(
                     "<MessageBody>Hello</MessageBody>",
+                    "Hello from Python\n",
                     "Hello\n",
                     "<ActiveMessages>1<",
                     "<InactiveMessages>1<",
@@ -80,6 +81,7 @@ class PagesIT {
             "docs/guides/oci-queue.md",
             List.of(
                     "\"content\": \"Hello\"",
+                    "Hello from Python",
                     "Hello from Node",
                     "primary: [\"lunch\",\"server\"]",
                     "large: [\"server\"]",

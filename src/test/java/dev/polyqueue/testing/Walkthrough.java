@@ -1,5 +1,6 @@
 package dev.polyqueue.testing;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -37,17 +38,18 @@ public final class Walkthrough {
             Path.of("clients", "node", "node_modules").toAbsolutePath();
 
     /** Commands that fail if a program is missing, with the pattern of snippets that need it. */
-    private static final Map<String, Pattern> TOOLS = Map.of(
-            "aws --version", Pattern.compile("\\baws "),
-            "awslocal --version", Pattern.compile("\\bawslocal "),
-            "curl --version", Pattern.compile("\\bcurl "),
-            "docker --version", Pattern.compile("\\bdocker "),
-            "jq --version", Pattern.compile("\\bjq "),
-            "node --version && test -d clients/node/node_modules", Pattern.compile("^node \n"),
-            "python3 --version", Pattern.compile("\\bpython3? "),
-            "python3 -c 'import boto3'", Pattern.compile("\\bimport boto3\\b"),
-            "python3 -c 'import oci'", Pattern.compile("(?m)^import oci$"),
-            "python3 -c 'import pytest; assert pytest.version_tuple >= (8,)'", Pattern.compile("\\bdef test_"));
+    private static final Map<String, Pattern> TOOLS = Map.ofEntries(
+            entry("aws --version", Pattern.compile("\\baws ")),
+            entry("awslocal --version", Pattern.compile("\\bawslocal ")),
+            entry("curl --version", Pattern.compile("\\bcurl ")),
+            entry("docker --version", Pattern.compile("\\bdocker ")),
+            entry("jq --version", Pattern.compile("\\bjq ")),
+            entry("node --version && test -d clients/node/node_modules", Pattern.compile("^node \n")),
+            entry("python3 --version", Pattern.compile("\\bpython3? ")),
+            entry("python3 -c 'import boto3'", Pattern.compile("\\bimport boto3\\b")),
+            entry("python3 -c 'import mns'", Pattern.compile("(?m)^from mns\\.")),
+            entry("python3 -c 'import oci'", Pattern.compile("(?m)^import oci$")),
+            entry("python3 -c 'import pytest; assert pytest.version_tuple >= (8,)'", Pattern.compile("\\bdef test_")));
 
     private static final Map<String, Boolean> INSTALLED = new ConcurrentHashMap<>();
 
