@@ -100,6 +100,8 @@ record OciOperations(Caller c) {
                     c.call(OciApi.request("DELETE", queue + "/messages/" + got.value("receipt"), ""));
                     c.call(put(queue, 1, any -> inChannel(got.value("channelId"))));
                 },
+                () -> time("ListChannels, by name", "GET", queue + "/channels?channelFilter=c0", "")
+                        .require("c0"),
                 () -> time("ListChannels, a page", "GET", queue + "/channels?limit=10", ""));
     }
 

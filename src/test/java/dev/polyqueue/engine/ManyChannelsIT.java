@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -101,6 +102,24 @@ class ManyChannelsIT {
             assertThat(bodies(engine.receive(queue, 1))).containsExactly("c50");
             assertThat(engine.receive(queue, 1)).isEmpty();
         }
+    }
+
+    @Test
+    void aChannelIsFoundByNameEvenIfAnotherSharesItsBucket() {
+        Channel first = Channel.named("c17439");
+        Channel second = Channel.named("c24164");
+        assertThat(first.bucket()).isEqualTo(second.bucket());
+        MessageQueryService queries = server.bean(MessageQueryService.class);
+
+        send(Stream.of(first));
+        assertThat(queries.channels(queue, queue.primary(), second.name(), "", 10))
+                .isEmpty();
+
+        send(Stream.of(second));
+        assertThat(queries.channels(queue, queue.primary(), second.name(), "", 10))
+                .containsExactly(second.name());
+        assertThat(queries.channels(queue, queue.primary(), second.name(), second.name(), 10))
+                .isEmpty();
     }
 
     private void sendToChannels(int count) {

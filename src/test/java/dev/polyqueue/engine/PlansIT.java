@@ -83,6 +83,9 @@ class PlansIT {
                     List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >=")),
             Map.entry("DeliveryRepository.VISIBLE_CHANNELS", List.of("delivery_pkey", "consumer_group_id = bucket >")),
             Map.entry(
+                    "MessageQueryRepository.ONE_CHANNEL",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
+            Map.entry(
                     "MessageQueryRepository.COUNT_IN_FLIGHT",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
             Map.entry(

@@ -88,9 +88,17 @@ class MessageQueryRepository {
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
                 AND visible_at > :sentAfter AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
-            WHERE next.channel > :after AND (:channel::text IS NULL OR next.channel = :channel)
+            WHERE next.channel > :after
             ORDER BY next.channel LIMIT :limit
             """);
+
+    /** Like {@link #CHANNELS}, for one channel. */
+    private static final String ONE_CHANNEL = """
+            SELECT channel FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = :bucket
+              AND visible_at > :sentAfter AND sent_at > :sentAfter AND channel = :channel AND channel > :after
+            ORDER BY visible_at, id LIMIT 1
+            """;
 
     private static final String NEWEST_ID = """
             SELECT max(newest.id) AS id
@@ -332,9 +340,14 @@ class MessageQueryRepository {
     /** See {@link MessageQueryService#channels}. Messages sent at {@code sentAfter} or earlier have expired. */
     List<String> channels(
             Queue queue, int consumerGroupId, @Nullable String only, String after, int limit, long sentAfter) {
-        StatementSpec select = queue.isFifo()
-                ? jdbc.sql(FIFO_CHANNELS).param("last", only == null ? MessageSearchRepository.LAST_GROUP : only)
-                : jdbc.sql(CHANNELS);
+        StatementSpec select;
+        if (queue.isFifo()) {
+            select = jdbc.sql(FIFO_CHANNELS).param("last", only == null ? MessageSearchRepository.LAST_GROUP : only);
+        } else if (only == null) {
+            select = jdbc.sql(CHANNELS);
+        } else {
+            select = jdbc.sql(ONE_CHANNEL).param("bucket", Channel.named(only).bucket());
+        }
         return select.param("queueId", queue.id())
                 .param("channel", only)
                 .param("after", after)
