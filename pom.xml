@@ -24,10 +24,10 @@
   </licenses>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <start-class>dev.polyqueue.PolyqueueApplication</start-class>
-    <aws.sdk.version>2.57.8</aws.sdk.version>
-    <aws.sdk.v1.json.version>1.12.780</aws.sdk.v1.json.version>
+    <aws.sdk.version>2.59.7</aws.sdk.version>
+    <aws.sdk.v1.json.version>1.12.797</aws.sdk.v1.json.version>
     <aws.sdk.v1.query.version>1.12.500</aws.sdk.v1.query.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
     <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
@@ -38,12 +38,12 @@
     <corretto.classifier>linux-x86_64</corretto.classifier>
     <!-- ANTLR's tool and runtime. Spring Data uses the runtime too, so keep the version that it was built with -->
     <antlr.version>4.13.2</antlr.version>
-    <therapi.version>0.15.0</therapi.version>
-    <preact.version>10.26.4</preact.version>
+    <therapi.version>0.16.0</therapi.version>
+    <preact.version>10.28.0</preact.version>
     <dagre.version>0.8.4</dagre.version>
     <swagger-parser.core.version>2.2.47</swagger-parser.core.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
-    <selenium.version>4.52.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <!-- the same dates in every build, so that unchanged layers of the image stay identical -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -168,7 +168,7 @@
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-      <version>2.20.0</version>
+      <version>2.22.0</version>
     </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
@@ -177,7 +177,7 @@
     <dependency>
       <groupId>com.bucket4j</groupId>
       <artifactId>bucket4j_jdk17-core</artifactId>
-      <version>8.21.0</version>
+      <version>8.24.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
@@ -186,7 +186,7 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
-      <version>1.11</version>
+      <version>1.13</version>
     </dependency>
     <dependency>
       <groupId>org.antlr</groupId>
@@ -215,13 +215,13 @@
     <dependency>
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
-      <version>1.4.6</version>
+      <version>1.4.10</version>
     </dependency>
     <!-- generates the OpenAPI documents, with descriptions from Javadoc, and serves Swagger UI -->
     <dependency>
       <groupId>org.springdoc</groupId>
       <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
-      <version>3.2.1</version>
+      <version>3.4.0</version>
     </dependency>
     <dependency>
       <groupId>com.github.therapi</groupId>
@@ -296,11 +296,11 @@
               <rules>
                 <requireJavaVersion>
                   <version>[${java.version},)</version>
-                  <message>Polyqueue needs Java 17 or later. "mvn -version" shows which Java Maven uses. To choose another, set JAVA_HOME.</message>
+                  <message>Polyqueue needs Java 25 or later. "mvn -version" shows which Java Maven uses. To choose another, set JAVA_HOME.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
-                  <message>Polyqueue needs Maven 3.8 or later, but this is Maven ${maven.version}.</message>
+                  <version>[3.10,)</version>
+                  <message>Polyqueue needs Maven 3.10 or later, but this is Maven ${maven.version}.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -348,7 +348,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -367,7 +367,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- Java 24 and later would warn when the RSA library loads -->
+              <!-- Java would warn when the RSA library loads -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
@@ -536,7 +536,7 @@
         <dependency>
           <groupId>io.swagger.parser.v3</groupId>
           <artifactId>swagger-parser-v3</artifactId>
-          <version>2.1.48</version>
+          <version>2.1.49</version>
           <scope>test</scope>
           <exclusions>
             <!-- springdoc contains the same classes -->
@@ -556,7 +556,7 @@
         <dependency>
           <groupId>io.opentelemetry.proto</groupId>
           <artifactId>opentelemetry-proto</artifactId>
-          <version>1.8.0-alpha</version>
+          <version>1.11.0-alpha</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -573,7 +573,7 @@
         <dependency>
           <groupId>com.deque.html.axe-core</groupId>
           <artifactId>selenium</artifactId>
-          <version>4.11.1</version>
+          <version>4.14.1</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -599,7 +599,7 @@
         <dependency>
           <groupId>com.aliyun</groupId>
           <artifactId>tea-openapi</artifactId>
-          <version>0.3.15</version>
+          <version>0.3.20</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -883,7 +883,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
+            <version>0.8.16</version>
             <configuration>
               <excludes>**/filter/grammar/**</excludes>
             </configuration>
@@ -931,12 +931,12 @@
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
-                  <version>2.42.0</version>
+                  <version>2.54.0</version>
                 </path>
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
+                  <version>0.14.4</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>
@@ -989,7 +989,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.7.0</version>
+            <version>2.11.0</version>
             <configuration>
               <fileTemplate>${project.basedir}/scripts/release/notices.ftl</fileTemplate>
               <!-- native code and the console's libraries are listed by hand -->
