@@ -59,15 +59,18 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- these variables must be hidden before a JVM starts; the class TestEnvironment hides the rest -->
     <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden>
-    <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler, and keep what it has
-         compiled. Spring Boot's metrics keep soft references to stopped servers, which would fill the heap. The heap's
-         size is fixed, because a server would otherwise shrink it (see IdleHeap) -->
+    <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler (level 1). The optimizing
+         compiler (level 4) pays off for full-size unit tests, and for a run of all slow tests -->
+    <test.compiler-level>1</test.compiler-level>
+    <unit-test.compiler-level>${test.compiler-level}</unit-test.compiler-level>
+    <!-- Compiled code is kept. Spring Boot's metrics keep soft references to stopped servers, which would fill the heap.
+         The heap's size is fixed, because a server would otherwise shrink it (see IdleHeap) -->
     <argLine>
       -Dtest.full-size=${test.full-size} -Xms${test.heap} -Xmx${test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
-      -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=500m -XX:-UseCodeCacheFlushing
+      -XX:TieredStopAtLevel=${test.compiler-level} -XX:ReservedCodeCacheSize=500m -XX:-UseCodeCacheFlushing
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2
-      --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
+      --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
     </argLine>
     <!-- OCI and MNS each have two SDKs with the same class names. Tests use OCI's modules and MNS 2, except in
          Failsafe's execution "other-sdks", which uses OCI's bundle and MNS 1 -->
@@ -692,6 +695,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
+              <argLine>@{argLine} -XX:TieredStopAtLevel=${unit-test.compiler-level}</argLine>
               <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
             </configuration>
           </plugin>
@@ -876,6 +880,7 @@
       </activation>
       <properties>
         <test.full-size>true</test.full-size>
+        <unit-test.compiler-level>4</unit-test.compiler-level>
         <test.heap>${test.large-heap}</test.heap>
       </properties>
       <build>

@@ -1,7 +1,7 @@
 """Adds up the reports of the quick and the slow tests: summary.py <directory>
 
-Fails if the coverage is below its floor, if a test ran in both tiers, or if one was skipped for any reason but a lack
-of Docker, Citus or root.
+Fails if the coverage is below its floor, if the tests started too many servers, if a test ran in both tiers, or if one
+was skipped for any reason but a lack of Docker, Citus or root.
 """
 
 import csv
@@ -14,6 +14,9 @@ from xml.etree import ElementTree
 
 # In percent, just under what the tests reach. Servers that run as separate processes are not measured
 COVERAGE_FLOORS = {"LINE": 94.5, "BRANCH": 88.3}
+# A start costs seconds of processor time, and twice as many as a process. Before you raise a budget, try an account on
+# a shared server (see "Write a test" in CONTRIBUTING.md)
+START_BUDGETS = {"TestServer": 200, "ServerProcess": 80}
 ALLOWED_SKIPS = "needs Docker|Docker is not available|Citus coordinator"
 if os.geteuid() != 0:  # as on GitHub's runners, which can neither mount a disk nor give a file away
     ALLOWED_SKIPS += "|needs root|for root only"
@@ -52,13 +55,16 @@ for test_class, total in seconds.most_common(15):
     print(f"{total:6.0f} s  {test_class.removeprefix('dev.polyqueue.')}")
 
 starts = Counter(line for file in reports.glob("*/server-starts.txt") for line in file.read_text().split())
-print(f"Server starts: {starts.total()}, of which {starts['ServerProcess']} as processes, without those by the clients")
 
 skips = [(test, reason) for test in tests if (reason := skip_reason(test)) is not None]
 problems = [f"{name(test)} was skipped: {reason}" for test, reason in skips if not re.search(ALLOWED_SKIPS, reason)]
 problems += [f"{test} ran twice" for test in set(map(name, quick)) & set(map(name, slow))]
 if not quick or not slow:
     problems.append("One of the two tiers has no tests")
+for kind, budget in START_BUDGETS.items():
+    print(f"{kind} starts: {starts[kind]} (the budget is {budget})")
+    if starts[kind] > budget:
+        problems.append(f"There were more {kind} starts than START_BUDGETS in .ci/summary.py allows")
 for counter, floor in COVERAGE_FLOORS.items():
     print(f"{counter.capitalize()} coverage: {coverage(counter):.2f}% (the floor is {floor}%)")
     if coverage(counter) < floor:

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The server's executable jar, with two cache entries that speed up its startup: the extracted jar, and a class archive
- * (an AOT cache since Java 25). See "Efficient Deployments" in Spring Boot's documentation.
+ * (Java's AOT cache). See "Efficient Deployments" in Spring Boot's documentation.
  *
  * <p>A plain {@code java -jar} does not use these entries. It would have to restart itself as a child process, which
  * complicates signals, the process ID and JVM options.
@@ -23,8 +23,7 @@ public final class CachedJar {
     static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
     static final String JAR = "polyqueue.jar";
-    static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
-    static final String ARCHIVE = HAS_AOT_CACHE ? "polyqueue.aot" : "polyqueue.jsa";
+    static final String ARCHIVE = "polyqueue.aot";
 
     private final Path jar;
     private final String checksum;
@@ -173,8 +172,6 @@ public final class CachedJar {
 
     /** Also silences the warning that Java prints to standard output when it ignores an incompatible archive. */
     private static List<String> optionsToUse(Path archive) {
-        return HAS_AOT_CACHE
-                ? List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off", "-Xlog:cds*=off")
-                : List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off");
+        return List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off", "-Xlog:cds*=off");
     }
 }

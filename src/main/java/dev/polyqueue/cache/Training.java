@@ -17,11 +17,8 @@ final class Training {
     private static final String READY = "POLYQUEUE_URL=";
     private static final long LAST_LINES_MILLIS = 5_000;
 
-    /**
-     * An AOT cache also holds profiles of the methods that have been called a few hundred times. An older archive holds
-     * only classes, which the first round loads.
-     */
-    private static final int ROUNDS = CachedJar.HAS_AOT_CACHE ? 40 : 1;
+    /** Besides classes, the cache holds profiles of the methods that have been called a few hundred times. */
+    private static final int ROUNDS = 40;
 
     private Training() {}
 
@@ -34,15 +31,11 @@ final class Training {
     /** The command of a server that writes the archive when it exits. */
     static List<String> command(Path extracted, Path archive, Path temporary) {
         List<String> command = new ArrayList<>(List.of(CachedJar.JAVA, "-XX:+UseSerialGC", "-Xmx1g"));
-        if (CachedJar.HAS_AOT_CACHE) {
-            // Both compilers stay on, because Java collects no profiles for the quick one alone
-            command.addAll(List.of("-XX:AOTCacheOutput=" + archive, "-XX:+IgnoreUnrecognizedVMOptions"));
-            // Keeps machine code out of the cache, which may be used on a different CPU model
-            command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
-            command.add("-Xlog:aot*=error");
-        } else {
-            command.addAll(List.of("-XX:ArchiveClassesAtExit=" + archive, "-XX:TieredStopAtLevel=1"));
-        }
+        // Both compilers stay on, because Java collects no profiles for the quick one alone
+        command.addAll(List.of("-XX:AOTCacheOutput=" + archive, "-XX:+IgnoreUnrecognizedVMOptions"));
+        // Keeps machine code out of the cache, which may be used on a different CPU model
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
+        command.add("-Xlog:aot*=error");
         command.add("-Xlog:cds*=error"); // Java would warn of each of the hundreds of classes that it cannot archive
         command.addAll(List.of("-Djava.io.tmpdir=" + temporary, "-jar", extracted.toString()));
         command.addAll(List.of("--polyqueue.ephemeral=true", "--spring.config.location=classpath:/"));

@@ -205,7 +205,7 @@ final class LeaseCommand {
     }
 
     private List<String> command(Path directory, String... properties) {
-        List<String> options = jvmOptions(Runtime.version().feature());
+        List<String> options = jvmOptions();
         if (!variables.hasGarbageCollectorOption()) { // Java refuses to start with two
             options.add("-XX:+UseSerialGC");
         }
@@ -219,13 +219,10 @@ final class LeaseCommand {
     }
 
     /** Tunes the server for its first minute, and returns a mutable list. */
-    static List<String> jvmOptions(int javaVersion) {
+    private static List<String> jvmOptions() {
         List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
         // The quick compiler's default of 48 MB fills up within a few test runs, and requests fail while it is full
         options.add("-XX:ReservedCodeCacheSize=200m");
-        if (javaVersion < 25) { // from then on, the profiles in the AOT cache have the same effect
-            options.add("-XX:CompileThresholdScaling=0.1");
-        }
         options.add("-XX:-UsePerfData"); // a killed JVM would leave the file behind
         return options;
     }

@@ -84,10 +84,7 @@ class CachedStartIT {
         assertThat(caches.resolve(LOG)).content().contains("POLYQUEUE_URL=");
 
         // With these options, Java exits if the archive does not fit
-        List<String> command = jar.command(List.of(
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                CachedJar.HAS_AOT_CACHE ? "-XX:AOTMode=on" : "-Xshare:on"));
+        List<String> command = jar.command(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:AOTMode=on"));
         assertThat(command).anyMatch(option -> option.endsWith(CachedJar.ARCHIVE));
         ServerProcess.launch(command, TestPostgres.newDatabase(), Map.of())
                 .awaitReady()

@@ -3,8 +3,6 @@ package dev.polyqueue.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.PolyqueueApplication;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -129,41 +127,18 @@ public final class ServerProcess implements AutoCloseable {
 
     /** The command that starts a server, for tests that need its streams. */
     public static List<String> command() {
-        List<String> program = program();
-        List<String> options = program.contains("-jar") ? List.of() : ClassArchive.optionsIfComplete();
-        return command(Stream.concat(options.stream(), program.stream()).toList());
+        return command(program());
     }
 
     /** With {@code -Dserver.jar}, that jar. */
     private static List<String> program() {
         String jar = System.getProperty("server.jar");
-        if (jar != null) {
-            return List.of("-jar", jar);
-        }
-        return List.of(
-                "-cp",
-                libraries() + File.pathSeparator + Path.of("target", "classes"),
-                PolyqueueApplication.class.getName());
-    }
-
-    /** The server's class path, without the libraries of the tests. */
-    private static String libraries() {
-        try {
-            return Files.readString(Path.of("target", "server.classpath"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return jar != null ? List.of("-jar", jar) : TrainedJar.program();
     }
 
     private static ServerProcess launch(
             List<String> program, Path dataDirectory, int port, Map<String, String> environment) {
-        List<String> options = program.contains("-jar") ? List.of() : ClassArchive.options(classList(port));
-        return run(
-                command(Stream.concat(options.stream(), program.stream()).toList()), dataDirectory, port, environment);
-    }
-
-    private static Path classList(int port) {
-        return Path.of("target", "server-classes-" + ProcessHandle.current().pid() + "-" + port + ".lst");
+        return run(command(program), dataDirectory, port, environment);
     }
 
     /** Starts a command that becomes a server on an existing database, without waiting until it is ready. */
@@ -211,7 +186,6 @@ public final class ServerProcess implements AutoCloseable {
             close(); // the caller of start() has nothing to close yet
             throw e;
         }
-        ClassArchive.create(classList(port), command(List.of()), libraries());
         return this;
     }
 

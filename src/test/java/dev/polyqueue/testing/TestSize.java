@@ -3,7 +3,7 @@ package dev.polyqueue.testing;
 /** Lets fuzz, model and stress tests run small by default, and at full size with {@code -P thorough}, as in CI. */
 public final class TestSize {
 
-    private static final boolean FULL = Boolean.getBoolean("test.full-size");
+    static final boolean FULL = Boolean.getBoolean("test.full-size");
 
     private TestSize() {}
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -24,16 +25,25 @@ public final class ThinJar {
 
     /** Leaves the stream open. */
     public static void writeTo(OutputStream output) throws IOException {
-        String libraries = Files.readString(Path.of("target", "server.classpath"));
+        Stream<String> classPath = Stream.concat(Stream.of(Path.of("target", "classes")), libraries().stream())
+                .map(entry -> entry.toUri().toString());
+        new JarOutputStream(output, manifest(classPath)).finish();
+    }
+
+    /** The server's libraries, without those of the tests. */
+    static List<Path> libraries() throws IOException {
+        return Stream.of(Files.readString(Path.of("target", "server.classpath")).split(File.pathSeparator))
+                .map(Path::of)
+                .toList();
+    }
+
+    static Manifest manifest(Stream<String> classPath) {
         Manifest manifest = new Manifest();
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.put(Attributes.Name.MAIN_CLASS, PolyqueueApplication.class.getName());
-        attributes.put(
-                Attributes.Name.CLASS_PATH,
-                Stream.concat(Stream.of("target/classes"), Stream.of(libraries.split(File.pathSeparator)))
-                        .map(entry -> Path.of(entry).toUri().toString())
-                        .collect(Collectors.joining(" ")));
-        new JarOutputStream(output, manifest).finish();
+        attributes.put(Attributes.Name.CLASS_PATH, classPath.collect(Collectors.joining(" ")));
+        attributes.putValue("Enable-Native-Access", "ALL-UNNAMED"); // as in pom.xml
+        return manifest;
     }
 }

@@ -57,8 +57,7 @@ public final class Rsa {
     private static @Nullable Provider loadLibrary() {
         try {
             boolean hasOnlyQuickCompiler = Integer.parseInt(vmOption("TieredStopAtLevel")) < OPTIMIZING_COMPILER;
-            // Java 17 crashes when it writes a class archive after running the lambdas in this signed jar
-            if (!hasOnlyQuickCompiler || !vmOption("ArchiveClassesAtExit").isEmpty()) {
+            if (!hasOnlyQuickCompiler) {
                 return null;
             }
             Class<?> type = Class.forName(LIBRARY);

@@ -49,7 +49,7 @@ class AbandonedConnectionsIT {
 
     private static final String SEND = "/000000000000/q?Action=SendMessage&MessageBody=x";
 
-    /** On Java 17, the garbage collector would close them. */
+    /** Keeps the garbage collector from closing them. */
     private static final List<SSLSocket> TLS_SOCKETS = new ArrayList<>();
 
     private enum Transport {

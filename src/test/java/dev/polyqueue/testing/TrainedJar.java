@@ -1,0 +1,112 @@
+package dev.polyqueue.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The compiled server as a jar with an AOT cache, which halves the processor time of a start. Java cannot cache classes
+ * from a directory. Both files are made on first use, by the same training as in the image.
+ */
+public final class TrainedJar {
+
+    /** The directory beside the jar. */
+    public static final String LIBRARIES = "lib";
+
+    private static final Duration MAX_TRAINING = Duration.ofMinutes(8);
+    private static final Path DIRECTORY = Path.of("target", "trained-jar").toAbsolutePath();
+    private static final Supplier<Path> JAR = SingletonSupplier.of(TrainedJar::pack);
+    private static final Supplier<Path> CACHE = SingletonSupplier.of(TrainedJar::train);
+
+    private TrainedJar() {}
+
+    public static Path jar() {
+        return JAR.get();
+    }
+
+    public static Path aotCache() {
+        return CACHE.get();
+    }
+
+    /** The arguments with which {@code java} runs the server. Only a long run wins back the time of the training. */
+    static List<String> program() {
+        return TestSize.FULL
+                ? List.of("-XX:AOTCache=" + aotCache(), "-jar", jar().toString())
+                : List.of("-jar", jar().toString());
+    }
+
+    private static Path pack() {
+        Path classes = Path.of("target", "classes");
+        Path jar = DIRECTORY.resolve("polyqueue.jar");
+        try (Stream<Path> files = Files.walk(classes)) {
+            FileSystemUtils.deleteRecursively(DIRECTORY);
+            Manifest manifest = ThinJar.manifest(linkLibraries().stream());
+            try (JarOutputStream output = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+                for (Path file : files.skip(1).toList()) {
+                    output.putNextEntry(new JarEntry(
+                            classes.toUri().relativize(file.toUri()).getPath()));
+                    if (Files.isRegularFile(file)) {
+                        Files.copy(file, output);
+                    }
+                }
+            }
+            return jar;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns paths relative to the jar, because Java caches no library that a manifest names by its URL. */
+    private static List<String> linkLibraries() throws IOException {
+        Files.createDirectories(DIRECTORY.resolve(LIBRARIES));
+        List<String> links = new ArrayList<>();
+        for (Path library : ThinJar.libraries()) {
+            links.add(LIBRARIES + "/" + library.getFileName());
+            Files.createSymbolicLink(DIRECTORY.resolve(links.getLast()), library);
+        }
+        return links;
+    }
+
+    private static Path train() {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String jar = jar().toString();
+        Path cache = DIRECTORY.resolve("polyqueue.aot");
+        Path log = Path.of("target", "training.log");
+        try {
+            Process training = TestEnvironment.process(
+                            java,
+                            "-XX:TieredStopAtLevel=1",
+                            "-cp",
+                            jar,
+                            "dev.polyqueue.cache.Training",
+                            jar,
+                            cache.toString(),
+                            System.getProperty("java.io.tmpdir"))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            try {
+                assertThat(training.onExit()).as("see %s", log).succeedsWithin(MAX_TRAINING);
+            } finally {
+                training.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        assertThat(cache).as("see %s", log).isNotEmptyFile();
+        return cache;
+    }
+}
