@@ -79,8 +79,10 @@ jobs:
           gh release download "$previous" --pattern 'polyqueue-*-linux-amd64.jar' --output "$RUNNER_TEMP/polyqueue.jar"
           git fetch --depth 1 origin tag "$previous"
           incompatible=false
+          last=$(git ls-tree --name-only "$previous" db/migration/ | sed -nE 's|.*/V([0-9]+)__.*|\1|p' | sort -n | tail -n 1)
           for migration in $(git diff --name-only --diff-filter A "$previous" HEAD -- 'db/migration/V*'); do
-            grep -q schema_compatibility "$migration" || incompatible=true
+            oldest=$(sed -nE "s/^INSERT INTO schema_compatibility .*, '([0-9]+)'\);.*/\1/p" "$migration")
+            [[ $oldest && $oldest -le $last ]] || incompatible=true
           done
           mvn -B -ntp test -Dtest=RollingUpgradeIT -Dupgrade.from="$RUNNER_TEMP/polyqueue.jar" \
             -Dupgrade.incompatible="$incompatible"
