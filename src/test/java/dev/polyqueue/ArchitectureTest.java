@@ -158,6 +158,7 @@ class ArchitectureTest {
             .that(not(belongTo(nameMatching(".*\\.platform\\.("
                     + "database\\.SupervisedConnection" // lies beneath JdbcClient
                     + "|database\\.ConnectionPooler" // examines how the driver prepares statements
+                    + "|database\\.LoginDataSource" // runs the user's init SQL, which may or may not return rows
                     + "|cluster\\.PostgresWakeupNotifier" // LISTEN needs the driver's own connection
                     + "|postgres\\.Cluster" // sets a password, and Spring would log and quote the statement
                     + ")|.*\\.ShardHoldingTemplate")))) // lies beneath JdbcClient too
@@ -544,7 +545,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|FifoTopicRepository|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|RedrivePolicy|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|FifoTopicRepository|FilterVisitor|JsonApi|Limits|(Failover|Lingering)SocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|RedrivePolicy|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

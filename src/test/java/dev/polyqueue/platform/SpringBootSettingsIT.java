@@ -50,6 +50,8 @@ class SpringBootSettingsIT {
         properties.add("spring.datasource.url", database::url);
         properties.add("spring.datasource.username", database::user);
         properties.add("spring.datasource.password", database::password);
+        properties.add("spring.flyway.user", database::user); // so that migrations have their own connection
+        properties.add("spring.flyway.password", database::password);
         properties.add("spring.autoconfigure.exclude", TestServer::autoConfigurationsOfTestLibraries);
     }
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.polyqueue.platform.backup.Progress;
+import dev.polyqueue.platform.database.CommandSettings;
+import dev.polyqueue.platform.database.DatabaseCommands;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.ServerProcess;
@@ -13,7 +16,10 @@ import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -121,6 +127,37 @@ class BackupCommandIT {
             assertThat(backup.waitFor()).isNotZero();
         }
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aBackupDeletesTheFileOfAKilledOneButNotThatOfARunningOne() throws Exception {
+        TestDatabase locked = TestPostgres.newDatabaseWithTables();
+        TestDatabase other = TestPostgres.newDatabaseWithTables();
+        Path notes = Files.writeString(directory.resolve("notes.partial"), "someone else's");
+        try (Connection connection = locked.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("BEGIN; LOCK cluster");
+            Process backup = start("backup", settings(locked));
+            try {
+                await().failFast(() -> !backup.isAlive()).until(locked::hasLockWaiter);
+                backUpInThisProcess(other, "first.backup");
+                assertThat(directory).isDirectoryContaining("glob:**/.polyqueue-*.partial");
+            } finally {
+                backup.destroyForcibly().waitFor();
+            }
+        }
+
+        backUpInThisProcess(other, "second.backup");
+
+        assertThat(directory.toFile().list())
+                .containsExactlyInAnyOrder(
+                        "first.backup", "second.backup", notes.toFile().getName());
+    }
+
+    private void backUpInThisProcess(TestDatabase database, String name) {
+        try (DatabaseCommands commands = new DatabaseCommands(CommandSettings.settings(database))) {
+            commands.backup(directory.resolve(name), new Progress(new PrintWriter(Writer.nullWriter())));
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.backup.Progress;
+import dev.polyqueue.platform.database.CommandSettings;
 import dev.polyqueue.platform.database.DatabaseCommands;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.mock.env.MockEnvironment;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** The ways in which operators set up a Citus cluster, right and wrong. */
@@ -119,10 +119,7 @@ class CitusSetupIT {
     }
 
     private static DatabaseCommands commandsOn(TestDatabase database) {
-        return new DatabaseCommands(new MockEnvironment()
-                .withProperty("polyqueue.database.url", database.url())
-                .withProperty("polyqueue.database.user", database.user())
-                .withProperty("polyqueue.database.password", database.password()));
+        return new DatabaseCommands(CommandSettings.settings(database));
     }
 
     @Test

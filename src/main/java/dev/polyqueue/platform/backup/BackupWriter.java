@@ -9,12 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
-import java.nio.file.attribute.AclFileAttributeView;
-import java.util.List;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -27,8 +21,7 @@ public final class BackupWriter implements AutoCloseable {
 
     private final Path file;
     private final Path directory;
-    private final Path partial;
-    private final FileChannel channel;
+    private final PartialFile partial;
     private final ZipOutputStream zip;
     private final Progress progress;
 
@@ -43,24 +36,9 @@ public final class BackupWriter implements AutoCloseable {
         if (!Files.isDirectory(directory)) {
             throw new BackupException("The directory " + directory + " does not exist.");
         }
-        partial = Files.createTempFile(directory, ".polyqueue-", ".partial");
-        partial.toFile().deleteOnExit(); // for Ctrl-C
-        restrictToOwner(partial);
-        channel = FileChannel.open(partial, StandardOpenOption.WRITE);
-        zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_SIZE));
+        partial = PartialFile.create(directory);
+        zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(partial.channel()), BUFFER_SIZE));
         zip.setLevel(Deflater.BEST_SPEED);
-    }
-
-    /** For Windows. Elsewhere, a temporary file has the mode 0600 from the start. */
-    private static void restrictToOwner(Path file) throws IOException {
-        AclFileAttributeView acl = Files.getFileAttributeView(file, AclFileAttributeView.class);
-        if (acl != null) {
-            acl.setAcl(List.of(AclEntry.newBuilder()
-                    .setType(AclEntryType.ALLOW)
-                    .setPrincipal(acl.getOwner())
-                    .setPermissions(AclEntryPermission.values())
-                    .build()));
-        }
     }
 
     /** Returns the stream for a table's rows, which must be closed before the next one is opened. */
@@ -87,9 +65,9 @@ public final class BackupWriter implements AutoCloseable {
         manifest.write(zip);
         zip.finish();
         zip.flush();
-        channel.force(true);
+        partial.channel().force(true);
+        Files.move(partial.path(), file); // while it is still locked
         zip.close();
-        Files.move(partial, file);
         if (!SystemUtils.IS_OS_WINDOWS) { // which cannot open a directory
             try (FileChannel names = FileChannel.open(directory)) {
                 names.force(true);
@@ -100,7 +78,6 @@ public final class BackupWriter implements AutoCloseable {
     /** Deletes an unfinished file. */
     @Override
     public void close() throws IOException {
-        channel.close();
-        Files.deleteIfExists(partial);
+        partial.close();
     }
 }

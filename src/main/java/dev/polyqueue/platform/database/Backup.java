@@ -15,16 +15,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.postgresql.PGConnection;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Copies one snapshot of all tables into a backup. It changes nothing, so it works for every schema version. */
+/** Copies a snapshot of Polyqueue's tables into a backup. It changes nothing, so it works for every schema version. */
 final class Backup {
 
-    // None of these takes the snapshot. The application name keeps servers from ending it as a frozen transaction
+    // None of these takes the snapshot. The application name keeps servers from ending it as a frozen transaction.
+    // Without row security, a policy fails the copy instead of hiding rows
     private static final String BEGIN = """
             SET LOCAL application_name = 'polyqueue backup';
+            SET LOCAL row_security = off;
             SET LOCAL statement_timeout = 0;
             SET LOCAL lock_timeout = %1$s;
             SET LOCAL idle_in_transaction_session_timeout = %1$s
@@ -57,13 +60,15 @@ final class Backup {
     private final Connection connection;
     private final JdbcClient jdbc;
     private final Catalog catalog;
+    private final SchemaVersion schemaVersion;
     private final String place;
 
     /** @param place names the database in messages */
-    Backup(Connection connection, String history, String place) {
+    Backup(Connection connection, Configuration flyway, String place) {
         this.connection = connection;
         this.jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
-        this.catalog = Catalog.of(jdbc, history);
+        this.catalog = Catalog.of(jdbc, flyway);
+        this.schemaVersion = new SchemaVersion(Build.current().schemaVersion(), catalog.qualified(catalog.history()));
         this.place = place;
     }
 
@@ -72,7 +77,7 @@ final class Backup {
         if (!catalog.hasHistory()) {
             throw new BackupException("There are no Polyqueue tables in " + place + ". Use the server's settings.");
         }
-        List<Table> tables = tables();
+        List<Table> tables = catalog.tables(ownNames());
         boolean citus = CitusSetup.isInstalled(connection);
         connection.setAutoCommit(false);
         if (citus) {
@@ -81,14 +86,13 @@ final class Backup {
         }
         begin(tables, citus);
 
-        String history = catalog.qualified(catalog.history());
-        int checksum = jdbc.sql(BASELINE_CHECKSUM.formatted(history))
+        int checksum = jdbc.sql(BASELINE_CHECKSUM.formatted(schemaVersion.history()))
                 .query(Integer.class)
                 .optional()
                 .filter(Format1::isKnownBaseline)
                 .orElseThrow(() -> new BackupException("The tables in " + place + " were created by another"
                         + " application, or by a build of Polyqueue that is too old to restore."));
-        MigrationVersion version = new SchemaVersion(Build.current().schemaVersion(), history).inDatabase(jdbc);
+        MigrationVersion version = schemaVersion.inDatabase(jdbc);
         Map<String, Manifest.Table> copied = new TreeMap<>();
         for (Table table : tables) {
             try (OutputStream out = file.table(table.name())) {
@@ -98,18 +102,19 @@ final class Backup {
             }
         }
         // Sequences ignore the snapshot, so by now they are past every ID in it
-        Manifest manifest = new Manifest(version, checksum, copied, catalog.sequences());
+        Map<String, Long> sequences = new TreeMap<>();
+        catalog.sequences(ownNames()).forEach(name -> sequences.put(name, catalog.lastValue(name)));
+        Manifest manifest = new Manifest(version, checksum, copied, sequences);
         connection.rollback();
         file.finish(manifest);
         return manifest;
     }
 
-    /** Someone else's table must not fail the backup just because this role cannot read it. */
-    private List<Table> tables() {
-        Predicate<String> isOwn = DatabaseReloader.ownTables();
-        return catalog.tables().stream()
-                .filter(table -> table.readable() || isOwn.test(table.name()))
-                .toList();
+    /** A later release's migrations are unknown here, so whatever their role owns may be Polyqueue's. */
+    private Predicate<String> ownNames() {
+        Predicate<String> known = MigratedSchema.ownNames();
+        boolean isNewer = schemaVersion.inDatabase(jdbc).compareTo(schemaVersion.own()) > 0;
+        return isNewer ? known.or(catalog.ownedLikeHistory()::contains) : known;
     }
 
     /**
@@ -128,7 +133,7 @@ final class Backup {
                             + (citus ? " IN SHARE MODE" : " IN ACCESS SHARE MODE"))
                     .update();
         }
-        if (!tables.equals(tables())) {
+        if (!tables.equals(catalog.tables(ownNames()))) {
             throw new BackupException("A migration has just changed the tables. Run the command again.");
         }
         if (citus && jdbc.sql(HAS_UNFINISHED_COMMITS).query(Boolean.class).single()) {

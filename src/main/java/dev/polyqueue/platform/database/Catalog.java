@@ -3,9 +3,9 @@ package dev.polyqueue.platform.database;
 import static dev.polyqueue.platform.database.SchemaMigration.quoted;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -17,7 +17,7 @@ record Catalog(JdbcClient jdbc, String schema, String history) {
 
     /** Leaves out the tables that belong to an extension, and the columns that PostgreSQL computes. */
     private static final String TABLES = """
-            SELECT relname, has_table_privilege(pg_class.oid, 'SELECT') AS readable,
+            SELECT relname,
               ARRAY(SELECT attname::text FROM pg_attribute
                     WHERE attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
                     ORDER BY attnum) AS columns
@@ -27,8 +27,15 @@ record Catalog(JdbcClient jdbc, String schema, String history) {
             ORDER BY relname
             """;
 
-    private static final String SEQUENCES =
-            "SELECT sequencename, coalesce(last_value, 0) AS last_value FROM pg_sequences WHERE schemaname = ?";
+    private static final String SEQUENCES = "SELECT sequencename FROM pg_sequences WHERE schemaname = ?";
+
+    /** Fails without the privilege, where {@code pg_sequences} would show an unused sequence. */
+    private static final String LAST_VALUE = "SELECT CASE WHEN is_called THEN last_value ELSE last_value - 1 END FROM ";
+
+    private static final String OWNED_LIKE_HISTORY = """
+            SELECT other.relname FROM pg_class AS history JOIN pg_class AS other USING (relnamespace, relowner)
+            WHERE history.oid = ?::regclass
+            """;
 
     private static final String FOREIGN_KEYS = """
             SELECT relname, conname, pg_get_constraintdef(pg_constraint.oid) AS definition
@@ -37,41 +44,54 @@ record Catalog(JdbcClient jdbc, String schema, String history) {
             WHERE nspname = ? AND contype = 'f' AND conparentid = 0
             """;
 
-    record Table(String name, List<String> columns, boolean readable) {}
+    record Table(String name, List<String> columns) {}
 
     record ForeignKey(String table, String name, String definition) {}
 
-    /** The schema that the connection's search path selects. */
-    static Catalog of(JdbcClient jdbc, String history) {
-        return new Catalog(jdbc, SearchPath.of(jdbc).schema(), history);
+    /** The schema that Flyway's settings or else the connection's search path select. */
+    static Catalog of(JdbcClient jdbc, Configuration flyway) {
+        String schema = SchemaMigration.flywaySchema(flyway);
+        return new Catalog(jdbc, schema == null ? SearchPath.of(jdbc).schema() : schema, flyway.getTable());
     }
 
     boolean hasHistory() {
         return allTables().stream().anyMatch(table -> table.name.equals(history));
     }
 
-    /** All tables but Flyway's history. */
-    List<Table> tables() {
-        return allTables().stream().filter(table -> !table.name.equals(history)).toList();
+    /** The tables with these names, but never Flyway's history. */
+    List<Table> tables(Predicate<String> names) {
+        return allTables().stream()
+                .filter(table -> names.test(table.name) && !table.name.equals(history))
+                .toList();
     }
 
     private List<Table> allTables() {
         return jdbc.sql(TABLES)
                 .param(schema)
-                .query((row, n) -> new Table(
-                        row.getString("relname"),
-                        List.of((String[]) row.getArray("columns").getArray()),
-                        row.getBoolean("readable")))
+                .query((row, n) -> new Table(row.getString("relname"), List.of((String[])
+                        row.getArray("columns").getArray())))
                 .list();
     }
 
-    /** Each sequence's last value, or 0 if it is unused. */
-    Map<String, Long> sequences() {
-        Map<String, Long> values = new TreeMap<>();
-        jdbc.sql(SEQUENCES).param(schema).query(row -> {
-            values.put(row.getString("sequencename"), row.getLong("last_value"));
-        });
-        return values;
+    List<String> sequences(Predicate<String> names) {
+        return names(SEQUENCES, schema).stream().filter(names).toList();
+    }
+
+    /** The value before the sequence's next one, which is 0 if it is unused. */
+    long lastValue(String sequence) {
+        return jdbc.sql(LAST_VALUE + qualified(sequence)).query(Long.class).single();
+    }
+
+    /** The names of the tables and sequences that belong to the role which migrates the schema. */
+    List<String> ownedLikeHistory() {
+        return names(OWNED_LIKE_HISTORY, qualified(history));
+    }
+
+    private List<String> names(String query, String parameter) {
+        return jdbc.sql(query)
+                .param(parameter)
+                .query((row, n) -> row.getString(1))
+                .list();
     }
 
     List<ForeignKey> foreignKeys() {

@@ -7,19 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import javax.sql.DataSource;
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.springframework.util.StringUtils;
 
-/**
- * A database's JDBC URL and credentials.
- *
- * @param properties additional driver properties, such as {@code sslmode}
- */
+/** A database's JDBC URL, credentials and connection settings. */
 record Database(
-        String jdbcUrl, @Nullable String user, @Nullable String password, Map<String, String> properties) {
+        String jdbcUrl, @Nullable String user, @Nullable String password, ConnectionSettings settings) {
 
     static final String APPLICATION_NAME = "polyqueue";
 
@@ -29,11 +26,24 @@ record Database(
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
     Database(String jdbcUrl, @Nullable String user, @Nullable String password) {
-        this(jdbcUrl, user, password, Map.of());
+        this(jdbcUrl, user, password, ConnectionSettings.NONE);
+    }
+
+    Database with(ConnectionSettings value) {
+        return new Database(jdbcUrl, user, password, value);
     }
 
     Database withProperties(Map<String, String> value) {
-        return new Database(jdbcUrl, user, password, Map.copyOf(value));
+        return with(settings.withProperties(value));
+    }
+
+    /** Returns the same database without these driver properties, whether the URL or the settings have them. */
+    Database without(PGProperty... unwanted) {
+        String url = jdbcUrl;
+        for (PGProperty property : unwanted) {
+            url = url.replaceAll("(?<=[?&])" + property.getName() + "=[^&]*&?", "");
+        }
+        return new Database(url.replaceFirst("[?&]$", ""), user, password, settings.without(unwanted));
     }
 
     /**
@@ -48,16 +58,16 @@ record Database(
             throw new DatabaseSetupException("POLYQUEUE_DATABASE_PASSWORD_FILE is set, but POLYQUEUE_DATABASE_PASSWORD"
                     + " or POLYQUEUE_DATABASE_URL also supplies a password. Remove one of them.");
         }
-        Map<String, String> all = new HashMap<>(properties);
+        Map<String, String> all = new HashMap<>(settings.properties());
         all.putAll(PasswordFile.driverProperties(path));
         return withProperties(all);
     }
 
-    /** The value that the URL or the additional properties give to a driver property. */
+    /** The value that the URL or the settings give to a driver property. */
     @Nullable
     String driverProperty(PGProperty property) {
         Properties inUrl = Driver.parseURL(jdbcUrl, null);
-        String additional = properties.get(property.getName());
+        String additional = settings.properties().get(property.getName());
         return inUrl == null ? additional : inUrl.getProperty(property.getName(), additional);
     }
 
@@ -76,44 +86,50 @@ record Database(
     Database at(String node) {
         String start = DatabaseUrl.JDBC + "//";
         return new Database(
-                start + node + jdbcUrl.substring(jdbcUrl.indexOf('/', start.length())), user, password, properties);
+                start + node + jdbcUrl.substring(jdbcUrl.indexOf('/', start.length())), user, password, settings);
     }
 
     /** Opens a connection outside the connection pool, for the statements at startup. */
     Connection connect() throws SQLException {
-        return connect(APPLICATION_NAME, STARTUP_TIMEOUT);
+        return dataSource().getConnection();
+    }
+
+    /** Opens connections like {@link #connect()}. */
+    DataSource dataSource() {
+        return new LoginDataSource(this, driverProperties(APPLICATION_NAME, STARTUP_TIMEOUT, STARTUP_TIMEOUT));
     }
 
     Connection connectToNode(String node, Duration timeout) throws SQLException {
         return at(node).connect(APPLICATION_NAME, timeout);
     }
 
-    /** @param timeout how long to wait for the login and for each response */
+    /** @param timeout how long to wait for the login and for each response. The pool's limits would not suit the job */
     Connection connect(String applicationName, Duration timeout) throws SQLException {
-        Properties all = driverProperties(applicationName, timeout, timeout);
-        properties.forEach(all::putIfAbsent);
-        if (user != null) {
-            all.setProperty("user", user);
-        }
-        if (password != null) {
-            all.setProperty("password", password);
-        }
-        Connection connection = new Driver().connect(jdbcUrl, all);
-        if (connection == null) {
-            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL is not a valid PostgreSQL URL: " + display());
-        }
-        return connection;
+        Database own = with(settings.without(PGProperty.LOGIN_TIMEOUT, PGProperty.SOCKET_TIMEOUT));
+        return new LoginDataSource(own, own.driverProperties(applicationName, timeout, timeout)).getConnection();
     }
 
-    /** The longest that a connection can spend on silent hosts before it tries the URL's last one. */
+    boolean hasSeveralHosts() {
+        return hostCount() > 1;
+    }
+
+    private int hostCount() {
+        return StringUtils.countOccurrencesOf(String.valueOf(driverProperty(PGProperty.PG_HOST)), ",") + 1;
+    }
+
+    /** How long one of several hosts may be silent before a login tries the next one. */
+    Duration hostTimeout() {
+        int seconds = NumberUtils.toInt(driverProperty(PGProperty.CONNECT_TIMEOUT));
+        return Duration.ofSeconds(seconds > 0 ? seconds : CONNECT_SECONDS);
+    }
+
+    /** The time that a login spends on silent hosts before it tries the URL's last one. */
     Duration failoverTime() {
-        int hosts = StringUtils.countOccurrencesOf(String.valueOf(driverProperty(PGProperty.PG_HOST)), ",") + 1;
-        int perHost = NumberUtils.toInt(driverProperty(PGProperty.CONNECT_TIMEOUT));
-        return Duration.ofSeconds(Math.max(CONNECT_SECONDS, perHost)).multipliedBy(hosts - 1L);
+        return hostTimeout().multipliedBy(hostCount() - 1L);
     }
 
     /**
-     * Returns driver properties that put a timeout on every wait. URL parameters override them.
+     * Returns the user's driver properties, and defaults that limit every wait. URL parameters override both.
      *
      * @param loginTimeout for the host that answers
      */
@@ -124,7 +140,15 @@ record Database(
         properties.setProperty(
                 "loginTimeout", Long.toString(loginTimeout.plus(failoverTime()).toSeconds()));
         properties.setProperty("socketTimeout", Long.toString(socketTimeout.toSeconds()));
-        properties.setProperty("socketFactory", LingeringSocketFactory.class.getName());
+        if (hasSeveralHosts()) {
+            properties.setProperty("socketFactory", FailoverSocketFactory.class.getName());
+            // With less, the driver would have time left to wait for a silent host again, without TLS
+            properties.setProperty(
+                    "sslResponseTimeout", Long.toString(hostTimeout().toMillis()));
+        } else {
+            properties.setProperty("socketFactory", LingeringSocketFactory.class.getName());
+        }
+        properties.putAll(settings.properties());
         return properties;
     }
 

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGProperty;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
-import org.springframework.util.StringUtils;
 
 /** Runs one backup or restore on the database that a server with the same settings would use. */
 public final class DatabaseCommands implements AutoCloseable {
@@ -55,8 +55,9 @@ public final class DatabaseCommands implements AutoCloseable {
                 Database database = start.database();
                 String serverName = Objects.requireNonNullElse(
                         database.driverProperty(PGProperty.APPLICATION_NAME), start.installationName());
+                Configuration flyway = FlywaySettings.load(environment, start);
                 try (Connection connection = database.connect(Database.APPLICATION_NAME, SchemaMigration.TIMEOUT)) {
-                    Manifest manifest = new Backup(connection, history(), place(database)).writeTo(writer, serverName);
+                    Manifest manifest = new Backup(connection, flyway, place(database)).writeTo(writer, serverName);
                     return String.format(
                             Locale.ROOT,
                             "Backed up %s to %s (%s, schema version %s)",
@@ -80,12 +81,15 @@ public final class DatabaseCommands implements AutoCloseable {
     public String restore(Path file, Progress progress) {
         return explainingFailures(() -> {
             try (BackupReader reader = BackupReader.open(file, progress)) {
-                Restore restore = new Restore(reader, history());
+                Restore restore = new Restore(reader);
                 DatabaseStart start = start(DatabaseInitializer.source(settings, environment));
-                Database database = asMigrationRole(start.database());
+                Configuration flyway = FlywaySettings.load(environment, start);
+                // The tables must belong to the role that migrates them later
+                Database database =
+                        new MigrationRole(start, environment).database().orElseGet(start::database);
                 SchemaMigration migration = new SchemaMigration(start, settings);
                 try (Connection connection = database.connect()) {
-                    restore.into(connection, migration, place(database));
+                    restore.into(connection, migration, flyway, place(database));
                 } catch (FlywayException e) {
                     throw new BackupException(migration.explain(e), e);
                 }
@@ -101,7 +105,8 @@ public final class DatabaseCommands implements AutoCloseable {
             return DatabaseInitializer.source(settings, environment);
         }
         return () -> {
-            Database database = new Database(running.url(), running.user(), running.password());
+            Database database =
+                    new Database(running.url(), running.user(), running.password(), ConnectionSettings.of(environment));
             try {
                 database.connect().close();
                 return database;
@@ -118,18 +123,6 @@ public final class DatabaseCommands implements AutoCloseable {
         DatabaseStart start = new DatabaseStart(source, List.of()).start();
         started = start;
         return start;
-    }
-
-    /** The tables must belong to the role that migrates them later. */
-    private Database asMigrationRole(Database database) {
-        String user = environment.getProperty("spring.flyway.user");
-        return StringUtils.hasText(user)
-                ? new Database(database.jdbcUrl(), user, environment.getProperty("spring.flyway.password"))
-                : database;
-    }
-
-    private String history() {
-        return environment.getProperty("spring.flyway.table", "flyway_schema_history");
     }
 
     private String place(Database database) {

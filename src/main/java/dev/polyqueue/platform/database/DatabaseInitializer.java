@@ -3,7 +3,6 @@ package dev.polyqueue.platform.database;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.nio.file.Path;
-import java.util.Map;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
@@ -15,7 +14,6 @@ import org.springframework.util.StringUtils;
 public final class DatabaseInitializer implements ApplicationContextInitializer<GenericApplicationContext> {
 
     private static final String BEAN = "databaseStart";
-    private static final String DRIVER_PROPERTIES = "spring.datasource.hikari.data-source-properties";
 
     @Override
     public void initialize(GenericApplicationContext context) {
@@ -31,6 +29,7 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
 
     static DatabaseSource source(PolyqueueSettings settings, Environment environment) {
         PolyqueueSettings.Database given = settings.database();
+        ConnectionSettings connections = ConnectionSettings.of(environment);
         if (given.url() == null || !given.isGiven()) {
             // With custom Flyway settings, the tables may differ from those of the template
             boolean customFlyway = Binder.get(environment)
@@ -38,18 +37,16 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
                     .isBound();
             Path directory = settings.dataDirectory();
             if (settings.ephemeral() && !customFlyway) {
-                return new EmbeddedDatabase(() -> EmbeddedPostgres.startDisposable(directory, new MigratedSchema()));
+                return new EmbeddedDatabase(
+                        connections, () -> EmbeddedPostgres.startDisposable(directory, new MigratedSchema()));
             }
             // A throwaway container has no cache, so making a template would only delay it
             return settings.ephemeral() || settings.throwaway()
-                    ? new EmbeddedDatabase(() -> EmbeddedPostgres.startDisposable(directory))
-                    : new EmbeddedDatabase(() -> EmbeddedPostgres.start(directory));
+                    ? new EmbeddedDatabase(connections, () -> EmbeddedPostgres.startDisposable(directory))
+                    : new EmbeddedDatabase(connections, () -> EmbeddedPostgres.start(directory));
         }
-        Map<String, String> properties = Binder.get(environment)
-                .bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))
-                .orElseGet(Map::of);
         Database database =
-                DatabaseUrl.parse(given.url(), given.user(), given.password()).withProperties(properties);
+                DatabaseUrl.parse(given.url(), given.user(), given.password()).with(connections);
         String passwordFile = given.passwordFile();
         return new ExternalDatabase(
                 StringUtils.hasText(passwordFile) ? database.withPasswordFile(passwordFile) : database,

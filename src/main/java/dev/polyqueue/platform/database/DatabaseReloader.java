@@ -77,17 +77,11 @@ class DatabaseReloader implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         fence.onClose(() -> reloadAfter(Duration.ZERO));
         fence.open(transactions.call(() -> {
-            Predicate<String> isOwn = ownTables();
+            Predicate<String> isOwn = MigratedSchema.ownNames(); // the keys of other people's tables come and go
             tablesAtStartup =
                     tables().stream().filter(table -> isOwn.test(table.name)).toList();
             return identity();
         }));
-    }
-
-    /** Recognizes Polyqueue's tables by name. The schema may also hold other people's, whose keys come and go. */
-    static Predicate<String> ownTables() {
-        String migrations = new MigratedSchema().source();
-        return name -> migrations.contains("CREATE TABLE " + name + " (");
     }
 
     /** Stops all transactions if a server of a later release has migrated the schema beyond what this one can use. */

@@ -124,12 +124,15 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     /** A pooler can be told to ignore the driver's search path. The server would then use someone else's schema. */
     private static void checkSearchPath(Database database, SearchPath path) {
         String wanted = database.driverProperty(PGProperty.CURRENT_SCHEMA);
-        if (wanted != null && !path.matches(wanted)) {
+        if (wanted == null || database.settings().changesSession()) {
+            return;
+        }
+        if (!path.matches(wanted)) {
             throw new DatabaseSetupException("The parameter currentSchema has no effect on the database "
                     + database.display() + ", probably because a connection pooler drops it. Remove it, and run"
                     + " ALTER ROLE ... SET search_path = " + wanted + " instead.");
         }
-        if (wanted != null && path.skipped().isPresent()) {
+        if (path.skipped().isPresent()) {
             throw new DatabaseSetupException("The schema " + path.skipped().get() + " does not exist in the database "
                     + database.display() + ", or the user lacks USAGE on it. Create it, or remove it from currentSchema"
                     + " to use " + path.schema() + ".");

@@ -13,10 +13,12 @@ final class EmbeddedDatabase implements DatabaseSource {
 
     private static final Logger log = LoggerFactory.getLogger(EmbeddedDatabase.class);
 
+    private final ConnectionSettings settings;
     private final Supplier<EmbeddedPostgres> starter;
     private @Nullable EmbeddedPostgres postgres;
 
-    EmbeddedDatabase(Supplier<EmbeddedPostgres> starter) {
+    EmbeddedDatabase(ConnectionSettings settings, Supplier<EmbeddedPostgres> starter) {
+        this.settings = settings;
         this.starter = starter;
     }
 
@@ -27,7 +29,7 @@ final class EmbeddedDatabase implements DatabaseSource {
         log.info("Started the bundled PostgreSQL (process {}, data in {})", started.pid(), started.data());
         // Spring logs nothing until it is ready, so the wait would look like a problem of the database
         log.info("Loading the APIs and the console, which can take half a minute on a slow machine");
-        return new Database(started.url(), started.username(), started.password());
+        return new Database(started.url(), started.username(), started.password(), settings);
     }
 
     @Override

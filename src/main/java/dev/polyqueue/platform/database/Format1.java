@@ -21,9 +21,10 @@ final class Format1 {
     }
 
     /** Lets today's baseline take a backup's rows, if they have this format. The next migration drops the default. */
-    static void prepareRestore(JdbcClient jdbc, int checksum) {
+    static void prepareRestore(Catalog catalog, int checksum) {
         if (checksum == CHECKSUM) {
-            jdbc.sql("ALTER TABLE queue ALTER deduplication_ms SET DEFAULT 300000")
+            catalog.jdbc()
+                    .sql("ALTER TABLE " + catalog.qualified("queue") + " ALTER deduplication_ms SET DEFAULT 300000")
                     .update();
         }
     }

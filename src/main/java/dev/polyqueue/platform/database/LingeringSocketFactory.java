@@ -10,7 +10,7 @@ import javax.net.SocketFactory;
  * another thread is blocked writing to it, so a silent connection could not be aborted. The class is public because the
  * driver instantiates it by name.
  */
-public final class LingeringSocketFactory extends SocketFactory {
+public sealed class LingeringSocketFactory extends SocketFactory permits FailoverSocketFactory {
 
     @Override
     public Socket createSocket() throws IOException {
@@ -37,7 +37,7 @@ public final class LingeringSocketFactory extends SocketFactory {
         return lingering(new Socket(host, port, localHost, localPort));
     }
 
-    private static Socket lingering(Socket socket) throws IOException {
+    static Socket lingering(Socket socket) throws IOException {
         socket.setSoLinger(true, 1);
         return socket;
     }

@@ -6,6 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
@@ -14,6 +17,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 final class MigratedSchema implements InitialSchema {
 
     private static final String SCRIPTS = "classpath:db/migration/*.sql";
+    private static final Pattern CREATED = Pattern.compile("CREATE (?:TABLE|SEQUENCE) (\\w+)");
 
     @Override
     public String source() {
@@ -26,6 +30,14 @@ final class MigratedSchema implements InitialSchema {
             throw new UncheckedIOException(e);
         }
         return scripts.toString();
+    }
+
+    /** Recognizes Polyqueue's tables and sequences by name. The schema may also hold other people's. */
+    static Predicate<String> ownNames() {
+        return CREATED.matcher(new MigratedSchema().source())
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet())::contains;
     }
 
     @Override

@@ -66,10 +66,13 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         if (!(bean instanceof HikariDataSource pool)) {
             return bean;
         }
-        List<DataSource> nodes = IntStream.range(0, start.getObject().nodes().size())
-                .mapToObj(node -> supervise(nodePool(pool, node), true, (outage, e) -> failOver(node, e)))
+        Database database = start.getObject().database();
+        List<String> hosts = start.getObject().nodes();
+        List<DataSource> nodes = IntStream.range(0, hosts.size())
+                .mapToObj(node -> supervise(
+                        nodePool(pool, node), database.at(hosts.get(node)), true, (outage, e) -> failOver(node, e)))
                 .toList();
-        DataSource coordinator = supervise(pool, false, status.getObject()::failed);
+        DataSource coordinator = supervise(pool, database, false, status.getObject()::failed);
         return nodes.isEmpty() ? coordinator : routing(coordinator, nodes, affinity.getObject());
     }
 
@@ -77,17 +80,13 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         HikariDataSource pool = new HikariDataSource();
         like.copyStateTo(pool);
         pool.setPoolName(like.getPoolName() + "-node-" + (node + 1));
-        pool.setJdbcUrl(start.getObject()
-                .database()
-                .at(start.getObject().nodes().get(node))
-                .jdbcUrl());
         pool.setMaximumPoolSize(settings.getObject().database().writers() + 1); // one more for retries
         pool.setInitializationFailTimeout(-1);
         nodePools.add(pool);
         return pool;
     }
 
-    /** The driver's own failover would not do, because it never gets past a frozen host that accepts connections. */
+    /** The driver's own failover would not do, because each new connection would wait for the node again. */
     private void failOver(int node, SQLException failure) {
         if (affinity.getObject().markDown(node)) {
             log.warn(
@@ -118,9 +117,12 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
     }
 
     private DataSource supervise(
-            HikariDataSource pool, boolean toWorkers, BiConsumer<Outage, SQLException> onConnectFailure) {
+            HikariDataSource pool,
+            Database database,
+            boolean toWorkers,
+            BiConsumer<Outage, SQLException> onConnectFailure) {
         DatabaseTimeouts limits = settings.getObject().database().timeouts();
-        addDriverDefaults(pool, limits, start.getObject());
+        connect(pool, database, limits);
         int version = start.getObject().version();
         Distribution tables = distribution.getObject();
         TransactionSettings plain = TransactionSettings.plain(limits);
@@ -137,16 +139,18 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         return dataSource;
     }
 
-    private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts, DatabaseStart start) {
+    private void connect(HikariDataSource pool, Database database, DatabaseTimeouts timeouts) {
         // The socket timeout is only a backstop for abandoned logins. SupervisedDataSource aborts calls sooner.
         Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
         pool.setConnectionTimeout(
-                pool.getConnectionTimeout() + start.database().failoverTime().toMillis());
-        Properties defaults =
-                start.database().driverProperties(start.installationName(), Duration.ofSeconds(5), longestCall);
-        defaults.setProperty("prepareThreshold", "1");
-        defaults.putAll(start.database().properties());
-        defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);
+                pool.getConnectionTimeout() + database.failoverTime().toMillis());
+        Properties properties =
+                database.driverProperties(start.getObject().installationName(), Duration.ofSeconds(5), longestCall);
+        properties.putIfAbsent("prepareThreshold", "1");
+        // Hikari sets the schema and runs the init SQL itself
+        ConnectionSettings login =
+                ConnectionSettings.NONE.withProperties(database.settings().properties());
+        pool.setDataSource(new LoginDataSource(database.with(login), properties));
     }
 
     void measureNodePools(MeterRegistry registry) {

@@ -17,10 +17,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
-import javax.sql.DataSource;
+import java.util.function.Predicate;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +37,10 @@ final class Restore {
 
     private final BackupReader file;
     private final Manifest manifest;
-    private final String history;
+    private final Predicate<String> isOwn = MigratedSchema.ownNames();
 
     /** @throws BackupException if this build cannot create the backup's schema */
-    Restore(BackupReader file, String history) {
-        this.history = history;
+    Restore(BackupReader file) {
         this.file = file;
         this.manifest = file.manifest();
         if (!Format1.isKnownBaseline(manifest.baselineChecksum())) {
@@ -55,40 +54,38 @@ final class Restore {
     }
 
     /** @param place names the database in messages */
-    void into(Connection connection, SchemaMigration migration, String place) throws SQLException {
+    void into(Connection connection, SchemaMigration migration, Configuration flyway, String place)
+            throws SQLException {
         boolean citus = CitusSetup.isInstalled(connection);
         MigrationTransaction.run(connection, SchemaMigration.TIMEOUT, citus, transaction -> {
-            Catalog catalog = Catalog.of(JdbcClient.create(transaction), history);
+            SchemaMigration.runInitSql(flyway, transaction);
+            Catalog catalog = Catalog.of(JdbcClient.create(transaction), flyway);
             SchemaMigration.lock(catalog.jdbc(), catalog.schema()); // a server that starts now waits for the restore
-            if (catalog.hasHistory() || !catalog.tables().isEmpty()) {
+            if (catalog.hasHistory() || !catalog.tables(_ -> true).isEmpty()) {
                 throw new BackupException("There already are tables in " + place + ". Restore into an empty database"
                         + " or data directory, before any server has started on it.");
             }
-            Set<String> foreignSequences = catalog.sequences().keySet();
             catalog.jdbc().sql("SET LOCAL statement_timeout = 0").update();
 
             // Citus distributes the tables only in the second migration, once they are full
-            migration.migrate(flyway(transaction, manifest.schemaVersion()), transaction, false);
-            Format1.prepareRestore(catalog.jdbc(), manifest.baselineChecksum());
+            migration.migrate(upTo(flyway, manifest.schemaVersion()), transaction, false);
+            Format1.prepareRestore(catalog, manifest.baselineChecksum());
             loadTables(catalog, connection);
-            catalog.sequences().keySet().stream()
-                    .filter(name -> !foreignSequences.contains(name))
-                    .forEach(name -> setSequence(catalog, name));
-            migration.migrate(flyway(transaction, MigrationVersion.LATEST), transaction, citus);
+            catalog.sequences(isOwn).forEach(name -> setSequence(catalog, name));
+            migration.migrate(upTo(flyway, MigrationVersion.LATEST), transaction, citus);
         });
     }
 
-    private Flyway flyway(DataSource transaction, MigrationVersion target) {
-        return Flyway.configure()
-                .dataSource(transaction)
-                .table(history)
+    private static Flyway upTo(Configuration flyway, MigrationVersion target) {
+        return Flyway.configure(flyway.getClassLoader())
+                .configuration(flyway)
                 .target(target)
                 .load();
     }
 
     /** Drops the foreign keys meanwhile, so that the order of tables does not matter. That needs no superuser. */
     private void loadTables(Catalog catalog, Connection connection) {
-        List<Table> tables = catalog.tables();
+        List<Table> tables = catalog.tables(isOwn);
         List<ForeignKey> keys = catalog.foreignKeys();
         keys.forEach(key -> alter(catalog, key.table(), "DROP CONSTRAINT " + quoted(key.name())));
         tables.forEach(table -> load(catalog, connection, table));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,16 +133,14 @@ class SchemaMigration implements FlywayMigrationStrategy {
     void migrate(Flyway configured, DataSource transaction, boolean citus) {
         Configuration configuration = configured.getConfiguration();
         JdbcClient jdbc = JdbcClient.create(transaction);
+        runInitSql(configuration, transaction);
         SearchPath path = SearchPath.of(jdbc);
         String flywaySchema = flywaySchema(configuration);
         String schema = flywaySchema == null ? path.schema() : flywaySchema;
         if (flywaySchema == null && path.current() == null) {
             checkCreatePermission(jdbc, schema);
         }
-        FluentConfiguration adapted = Flyway.configure(configuration.getClassLoader())
-                .configuration(configuration)
-                .dataSource(transaction)
-                .placeholders(Map.of("citus", Boolean.toString(citus)));
+        FluentConfiguration adapted = adapt(configuration, transaction, citus);
         if (!configuration.isBaselineOnMigrate()) {
             // Otherwise Flyway refuses a schema that contains anything at all, such as a hosting provider's function
             adapted.baselineOnMigrate(true).baselineVersion("0");
@@ -179,6 +178,22 @@ class SchemaMigration implements FlywayMigrationStrategy {
         } else if (result.migrationsExecuted > 0 && citus) {
             log.info("Distributed the tables with Citus");
         }
+    }
+
+    /** Gives the transaction the role and search path that the migrations will have. Any Flyway command does that. */
+    static void runInitSql(Configuration configuration, DataSource transaction) {
+        if (configuration.getInitSql() != null) {
+            adapt(configuration, transaction, false).load().info();
+        }
+    }
+
+    private static FluentConfiguration adapt(Configuration configuration, DataSource transaction, boolean citus) {
+        Map<String, String> placeholders = new HashMap<>(configuration.getPlaceholders());
+        placeholders.put("citus", Boolean.toString(citus));
+        return Flyway.configure(configuration.getClassLoader())
+                .configuration(configuration)
+                .dataSource(transaction)
+                .placeholders(placeholders);
     }
 
     /** Keeps others from migrating the schema until the transaction ends. */
@@ -220,7 +235,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
     }
 
     /** The schema in Flyway's own settings, which Flyway creates if it is missing. */
-    private static @Nullable String flywaySchema(Configuration configuration) {
+    static @Nullable String flywaySchema(Configuration configuration) {
         return configuration.getDefaultSchema() == null && configuration.getSchemas().length > 0
                 ? configuration.getSchemas()[0]
                 : configuration.getDefaultSchema();

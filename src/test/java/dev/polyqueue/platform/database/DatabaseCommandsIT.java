@@ -1,10 +1,13 @@
 package dev.polyqueue.platform.database;
 
+import static dev.polyqueue.platform.database.CommandSettings.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.backup.BackupException;
+import dev.polyqueue.platform.backup.BackupReader;
+import dev.polyqueue.platform.backup.Manifest;
 import dev.polyqueue.platform.backup.Progress;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.DataDirectory;
@@ -246,6 +249,157 @@ class DatabaseCommandsIT {
                 .startsWith("Backed up");
     }
 
+    /** Each of these settings makes a server migrate the schema {@code own}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | spring.datasource.hikari.data-source-properties.currentSchema | own
+            true  | spring.flyway.default-schema                                  | own
+            true  | spring.flyway.init-sqls                                       | SET search_path = own
+            true  | spring.flyway.url                                             | {url}?currentSchema=own
+            false | spring.datasource.hikari.schema                               | own
+            false | spring.datasource.hikari.connection-init-sql                  | SET search_path = own
+            """)
+    void aRestoreFillsTheSchemaThatAServerWouldMigrate(boolean migrationRole, String setting, String value) {
+        TestDatabase target = TestPostgres.newDatabase();
+        target.jdbc().execute("CREATE SCHEMA own; CREATE TABLE public.theirs (x int)");
+        MockEnvironment settings = settings(target).withProperty(setting, value.replace("{url}", target.url()));
+        if (migrationRole) {
+            settings.withProperty("spring.flyway.user", target.user())
+                    .withProperty("spring.flyway.password", target.password());
+        }
+
+        restore(settings, backup);
+
+        assertThat(content(new TestDatabase("", target.url() + "?currentSchema=own", target.user(), target.password())))
+                .isEqualTo(content(source));
+    }
+
+    @Test
+    void aBackupReadsTheSchemaOfTheServersPool() throws IOException {
+        TestDatabase database = filledAtVersion1();
+        database.jdbc().execute("ALTER SCHEMA public RENAME TO own");
+
+        backUp(settings(database).withProperty("spring.datasource.hikari.schema", "own"), file());
+
+        assertThat(manifest(file()).tables()).containsKey("delivery");
+    }
+
+    @Test
+    void theRoleThatFlywaysInitSqlSetsOwnsTheTables() {
+        TestDatabase target = TestPostgres.newDatabase();
+        String owner = newRole(target, "owner").user();
+        TestDatabase member = newRole(target, "member");
+        target.jdbc().execute("""
+                ALTER ROLE %2$s NOINHERIT; GRANT %1$s TO %2$s; CREATE SCHEMA own AUTHORIZATION %1$s
+                """.formatted(owner, member.user()));
+
+        restore(
+                settings(member)
+                        .withProperty("spring.datasource.hikari.data-source-properties.currentSchema", "own")
+                        .withProperty("spring.flyway.init-sqls", "SET ROLE " + owner)
+                        .withProperty("spring.flyway.enabled", "false"),
+                backup);
+
+        assertThat(owners(target, "own")).containsExactly(owner);
+    }
+
+    @Test
+    void aMigrationRoleWithoutAPasswordHasTheServers() {
+        TestDatabase target = TestPostgres.newDatabase();
+        String migrator = newRole(target, "migrator").user();
+        target.jdbc().execute("GRANT CREATE ON SCHEMA public TO " + migrator);
+
+        restore(settings(newRole(target, "server")).withProperty("spring.flyway.user", migrator), backup);
+
+        assertThat(owners(target, "public")).containsExactly(migrator);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theMigrationRoleDoesNotUseTheServersCredentials(boolean inUrl) throws IOException {
+        TestDatabase target = TestPostgres.newDatabase();
+        TestDatabase migrator = newRole(target, "migrator");
+        target.jdbc().execute("GRANT CREATE ON SCHEMA public TO " + migrator.user());
+        String login = target.url() + "?user=" + target.user();
+        MockEnvironment settings = new MockEnvironment()
+                .withProperty("polyqueue.database.url", inUrl ? login + "&password=" + target.password() : login)
+                .withProperty("spring.flyway.user", migrator.user())
+                .withProperty("spring.flyway.password", migrator.password());
+        if (!inUrl) {
+            Path password = Files.writeString(directory.resolve("password"), target.password());
+            settings.setProperty("polyqueue.database.password-file", password.toString());
+        }
+
+        restore(settings, backup);
+
+        assertThat(owners(target, "public")).containsExactly(migrator.user());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ALTER TABLE delivery ENABLE ROW LEVEL SECURITY | row-level security policy for table "delivery"
+            REVOKE ALL ON SEQUENCE queue_number FROM %s    | permission denied for sequence queue_number
+            REVOKE ALL ON payload FROM %s                  | permission denied for table payload
+            """)
+    void aReadingRoleBacksUpEverythingOrNothing(String restriction, String message) throws IOException {
+        TestDatabase database = filledAtVersion1();
+        TestDatabase reader = newRole(database, "reader");
+        database.jdbc().execute("""
+                GRANT SELECT ON ALL TABLES IN SCHEMA public TO %1$s; GRANT SELECT ON ALL SEQUENCES IN SCHEMA public TO %1$s
+                """.formatted(reader.user()));
+        backUp(settings(reader), file());
+        assertThat(manifest(file()).tables().get("delivery"))
+                .isEqualTo(manifest(backup).tables().get("delivery"));
+        assertThat(manifest(file()).sequences()).containsEntry("queue_number", 41L);
+        Files.delete(file());
+
+        database.jdbc().execute(restriction.replace("%s", reader.user()));
+
+        assertThatThrownBy(() -> backUp(settings(reader), file()))
+                .isInstanceOf(BackupException.class)
+                .hasMessageContaining(message);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aBackupHasAllOfPolyqueuesTablesAndSequencesAndNoOthers() throws IOException {
+        TestDatabase shared = TestPostgres.newDatabaseWithTables();
+        List<String> tables = shared.jdbc().queryForList("""
+                SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^flyway'
+                """, String.class);
+        List<String> sequences = shared.jdbc()
+                .queryForList("SELECT sequencename FROM pg_sequences WHERE schemaname = 'public'", String.class);
+        shared.jdbc().execute("CREATE TABLE salary (id serial); CREATE SEQUENCE queue_num");
+
+        backUp(settings(shared), file());
+
+        assertThat(manifest(file()).tables()).containsOnlyKeys(tables);
+        assertThat(manifest(file()).sequences()).containsOnlyKeys(sequences);
+    }
+
+    @Test
+    void aBackupOfANewerSchemaHasWhatItsMigrationsHaveAdded() throws IOException {
+        TestDatabase newer = filledAtVersion1();
+        newer.jdbc().execute("""
+                INSERT INTO flyway_schema_history VALUES (100, '1000', 'next', 'SQL', 'V1000__next.sql', 1, 'x', now(), 1, true);
+                CREATE TABLE added (id serial); CREATE TABLE salary (id serial); ALTER TABLE salary OWNER TO %s
+                """.formatted(newRole(newer, "payroll").user()));
+
+        backUp(settings(newer), file());
+
+        assertThat(manifest(file()).tables()).containsKeys("delivery", "added").doesNotContainKey("salary");
+        assertThat(manifest(file()).sequences()).containsKey("added_id_seq").doesNotContainKey("salary_id_seq");
+    }
+
+    @Test
+    void anInvalidFlywaySettingIsExplained() {
+        MockEnvironment settings = settings(TestPostgres.newDatabase()).withProperty("spring.flyway.group", "perhaps");
+
+        assertThatThrownBy(() -> restore(settings, backup))
+                .isInstanceOf(BackupException.class)
+                .hasMessageContainingAll("spring.flyway", "perhaps");
+    }
+
     @Test
     void aRestoreRefusesADatabaseWithTables() {
         Map<String, List<String>> before = content(source);
@@ -371,11 +525,22 @@ class DatabaseCommandsIT {
         }
     }
 
-    private static MockEnvironment settings(TestDatabase database) {
-        return new MockEnvironment()
-                .withProperty("polyqueue.database.url", database.url())
-                .withProperty("polyqueue.database.user", database.user())
-                .withProperty("polyqueue.database.password", database.password());
+    private Manifest manifest(Path file) throws IOException {
+        try (BackupReader reader = BackupReader.open(file, new Progress(new PrintWriter(terminal)))) {
+            return reader.manifest();
+        }
+    }
+
+    /** Roles outlive their database, so an earlier run may have left this one. */
+    private static TestDatabase newRole(TestDatabase database, String purpose) {
+        String role = database.name() + "_" + purpose;
+        database.jdbc().execute("DROP ROLE IF EXISTS %1$s; CREATE ROLE %1$s LOGIN PASSWORD 'secret'".formatted(role));
+        return new TestDatabase(database.name(), database.url(), role, "secret");
+    }
+
+    private static List<String> owners(TestDatabase database, String schema) {
+        return database.jdbc()
+                .queryForList("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = ?", String.class, schema);
     }
 
     private static MockEnvironment bundled(Path data) {

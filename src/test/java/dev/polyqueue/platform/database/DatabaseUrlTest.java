@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGProperty;
 
 class DatabaseUrlTest {
 
@@ -30,6 +31,19 @@ class DatabaseUrlTest {
 
         assertThat(new Database("jdbc:postgresql://" + url, null, null).driverProperties("test", oneHost, oneHost))
                 .containsEntry("loginTimeout", seconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ?user=u                               | ''
+            ?user=u&password=p&sslmode=require    | ?sslmode=require
+            ?sslpassword=s&password=p&ssl=&user=u | ?sslpassword=s&ssl=
+            """)
+    void aParameterCanBeRemovedWithoutTheOthers(String query, String rest) {
+        Database database = new Database("jdbc:postgresql://db/q" + query, null, null);
+
+        assertThat(database.without(PGProperty.USER, PGProperty.PASSWORD).jdbcUrl())
+                .isEqualTo("jdbc:postgresql://db/q" + rest);
     }
 
     @Test

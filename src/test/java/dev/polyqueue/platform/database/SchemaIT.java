@@ -283,7 +283,7 @@ class SchemaIT {
     @Test
     void theReloaderRecognizesEveryTable() throws SQLException {
         assertThat(tables(TestPostgres.newDatabaseWithTables()))
-                .filteredOn(DatabaseReloader.ownTables().negate())
+                .filteredOn(MigratedSchema.ownNames().negate())
                 .containsExactly("flyway_schema_history");
     }
 }
