@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Installs what a new machine lacks, from Debian, conda-forge or PyPI, and adds it to PATH. Sourced by .ci/run.
+# The machine must have the languages, because Debian's versions are too old.
 : "${scratch:?}" "${user_home:?}"
 
 tools=${XDG_CACHE_HOME:-$user_home/.cache}/polyqueue-ci
@@ -22,11 +23,16 @@ conda_install() {
   fi
 }
 
+# require <name> <oldest version> <command that prints the version...>
+require() {
+  local found
+  found=$("${@:3}" 2>&1 | grep -oE '[0-9]+(\.[0-9]+)*' | sed -n 1p) || found=0
+  printf '%s\n' "$2" "$found" | sort -C -V || fail "Install $1 $2 or later."
+}
+
 install_java_and_maven() {
-  local missing=()
-  [[ $(javac -version 2>&1) =~ javac\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= 17)) || missing+=(openjdk-17-jdk-headless)
-  command -v mvn >/dev/null || missing+=(maven)
-  ((${#missing[@]} == 0)) || apt_install "${missing[@]}"
+  require Java 25 javac --version
+  require Maven 3.10 mvn -B --version
 }
 
 # The versions are fixed, because findings differ between versions
@@ -36,33 +42,22 @@ install_linters() {
   for linter in "${linters[@]}"; do
     if ! "${linter%%=*}" --version 2>/dev/null | grep -wF "${linter##*=}" >/dev/null; then
       conda_install linters "${linters[@]}"
-      ln -s "$tools/linters/bin/${linter%%=*}" "$scratch/bin" # not all of bin, which has another Python
+      ln -s "$tools/linters/bin/${linter%%=*}" "$scratch/bin"
     fi
   done
   PATH=$scratch/bin:$PATH
 }
 
-# Any Go that is new enough for the example, which Debian 12's is not
-install_go() {
-  local needed found
-  needed=$(awk '$1 == "go" { print $2 }' examples/go-compose/go.mod)
-  found=$(GOTOOLCHAIN=local go env GOVERSION 2>/dev/null || true)
-  if ! printf '%s\n' "go$needed" "$found" | sort -C -V; then
-    conda_install go "go-nocgo>=$needed"
-    ln -s "$tools/go/bin/go" "$scratch/bin"
-    unset GOROOT
-  fi
+configure_go() {
   export GOCACHE=$tools/go-build GOMODCACHE=$tools/go-modules
   export GOENV=${GOENV:-$user_home/.config/go/env} # may name a proxy
 }
 
 # Creates a virtual environment, unless an earlier run has, with the same Python and requirements
 install_python_packages() {
-  local python=python3 venv=$tools/venv wanted
-  if ! python3 -c 'import ensurepip, sys; assert sys.version_info >= (3, 10)' 2>/dev/null; then
-    apt_install python3-venv
-    python=/usr/bin/python3
-  fi
+  local python venv=$tools/venv wanted
+  python=python$(< .python-version)
+  "$python" -c 'import ensurepip' || fail "Install $python, with its venv module."
   wanted=$("$python" -VV && cat scripts/requirements.txt)
   if [[ ! -x $venv/bin/python3 || ! -f $venv/packages || $(< "$venv/packages") != "$wanted" ]]; then
     "$python" -m venv --clear "$venv"
@@ -77,6 +72,8 @@ install_python_packages() {
 # Everything that the stages need besides Java and Maven. Runs in the clone
 install_tools() {
   [[ ! -d $scratch/bin ]] || return 0
+  require Node 26 node --version
+  require Go "$(awk '$1 == "go" { print $2 }' examples/go-compose/go.mod)" go version
   mkdir "$scratch/bin"
   local program missing=()
   for program in curl jq nginx pgbouncer; do
@@ -91,25 +88,15 @@ install_tools() {
   [[ -d /usr/share/i18n/locales ]] || missing+=(locales)
   ((${#missing[@]} == 0)) || apt_install "${missing[@]}"
 
-  # Debian 12's version is too old
-  if ! node -e 'const [major, minor] = process.versions.node.split("."); process.exit(major * 100 + +minor < 2019 ? 1 : 0)' 2>/dev/null; then
-    conda_install node 'nodejs>=22'
-    PATH=$tools/node/bin:$PATH
-  fi
-  install_go
+  configure_go
   install_python_packages
-  # For CloudsIT. Java 18 added jwebserver
-  if ! { command -v jwebserver || compgen -G '/usr/lib/jvm/*/bin/jwebserver'; } >/dev/null; then
-    conda_install jdk 'openjdk>=21'
-    PATH=$PATH:$tools/jdk/lib/jvm/bin # last, so that the build keeps its Java
-  fi
   if ! aws --version >/dev/null 2>&1; then
     conda_install awscli awscli
-    PATH=$PATH:$tools/awscli/bin # last, because it brings another Python
+    ln -s "$tools/awscli/bin/aws" "$scratch/bin" # not all of bin, which has another Python
   fi
 
   install_linters
-  if ! gradle --version 2>/dev/null | grep -E '^Gradle ([89]|[1-9][0-9])\.' >/dev/null; then # Debian 12 has version 4
+  if ! gradle --version 2>/dev/null | grep -E '^Gradle (9\.[1-9]|[1-9][0-9])' >/dev/null; then # Java 25 needs 9.1
     conda_install gradle 'gradle>=9'
     ln -s "$tools/gradle/bin/gradle" "$scratch/bin" # not all of bin, which has another Java
   fi

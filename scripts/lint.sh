@@ -11,7 +11,7 @@
 #
 # --fix formats the code and applies Ruff's safe fixes first. The console's response types are generated from the
 # documents in openapi/. While you are changing a controller, pass a running server's URL to use its documents instead.
-# Needs Node 20.19 or later, the programs in scripts/linters.txt, and mypy and pytest from scripts/requirements.txt.
+# Needs Node 26, the programs in scripts/linters.txt, and mypy, pytest and Ruff from scripts/requirements.txt.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tools=$PWD/scripts/console
@@ -30,9 +30,9 @@ for argument; do
   esac
 done
 
-command -v npm > /dev/null || fail 'Cannot find npm. Install Node 20.19 or later.'
-python3 -c 'import mypy, pytest' 2> /dev/null ||
-  fail 'Cannot find mypy or pytest. Activate a virtual environment, and run: pip install -r scripts/requirements.txt'
+command -v npm > /dev/null || fail 'Cannot find npm. Install Node 26 or later.'
+python3 -c 'import mypy, pytest, ruff' 2> /dev/null ||
+  fail 'Cannot find mypy, pytest or Ruff. Activate a virtual environment, and run: pip install -r scripts/requirements.txt'
 while IFS='=' read -r program _ version; do
   command -v "$program" > /dev/null || fail "Cannot find $program. Install version $version, for example with:
   micromamba create -n polyqueue-lint -c conda-forge --file scripts/linters.txt && micromamba activate polyqueue-lint"
