@@ -71,7 +71,7 @@ label() {
 copy_checkout() {
   local settings=$checkout/.mvn/settings.xml
   mkdir -p "$checkout/src"
-  cp -R Dockerfile .dockerignore docker-compose.yml pom.xml .mvn db docker openapi "$checkout"
+  cp -R Dockerfile .dockerignore docker-compose.yml compose.keys.yml pom.xml .mvn db docker openapi "$checkout"
   cp -R src/main "$checkout/src"
   [[ -f $settings ]] || cp "$HOME/.m2/settings.xml" "$settings" 2>/dev/null || echo '<settings/>' >"$settings"
   echo "<!-- $secret -->" >>"$settings"
@@ -85,10 +85,11 @@ build() {
 
 # By Docker's plug-in and by the separate program, whichever are installed
 compose_files() {
-  local file
-  for file in *compose*.yml examples/*/compose.yml; do
-    ! docker compose version || docker compose --file "$file" config --quiet
-    ! command -v docker-compose || docker-compose --file "$file" config --quiet
+  local -x COMPOSE_FILE POSTGRES_PASSWORD=any
+  for COMPOSE_FILE in *compose*.yml examples/*/compose.yml; do
+    [[ $COMPOSE_FILE != compose.keys.yml ]] || COMPOSE_FILE=docker-compose.yml:$COMPOSE_FILE # it only overrides
+    ! docker compose version || docker compose config --quiet
+    ! command -v docker-compose || docker-compose config --quiet
   done
 }
 
@@ -196,6 +197,7 @@ check_builder BuildKit 1
 check "it runs under the Kubernetes manifest's limits, and uses the AOT cache with 512 MiB" pod_on_external_database
 check "so does the bundled PostgreSQL, which keeps its messages when the volume's modes are widened" pod_on_bundled_database
 check "the command in docs/guides/queue-files.md loads its OCI sample" oci_sample
+check "the commands in docs/operations/access-control.md: a signed request passes, and an unsigned one does not" keys_commands
 check "compose.embedded.yml refuses a missing queue file, loads ElasticMQ's, and is strict" embedded_queue_file
 check "the command in docs/guides/docker-compose.md passes, then fails without its dead-letter queue or with a bug" go_commands
 check "the command for LocalStack in docs/guides/moving.md" from_localstack

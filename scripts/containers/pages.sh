@@ -22,10 +22,10 @@ accept_separate_compose() {
   }
 }
 
-# as_written <directory> <page> <mark> <port> [function]: runs the command after the mark on the page, sends and
-# receives a message, checks that the port is published on 127.0.0.1, and calls the function with the server's URL
-as_written() {
-  local command port url i
+# start_as_written <directory> <page> <mark> <port>: runs the command after the mark on the page, in the background,
+# and waits for the server. Sets the caller's $port and $url
+start_as_written() {
+  local command i
   port=$(free_port)
   url=http://localhost:$port
   command=$(snippet "$2" "$3")
@@ -40,6 +40,13 @@ as_written() {
     kill -0 $!
     sleep 1
   done
+}
+
+# as_written <directory> <page> <mark> <port> [function]: starts the server, sends and receives a message, checks that
+# the port is published on 127.0.0.1, and calls the function with the server's URL
+as_written() {
+  local port url
+  start_as_written "$@"
   curl -fsS "$url/?Action=CreateQueue&QueueName=page"
   curl -fsS "$url/000000000000/page?Action=SendMessage&MessageBody=Hello"
   curl -fsS "$url/000000000000/page?Action=ReceiveMessage&WaitTimeSeconds=5" | grep '<Body>Hello</Body>'
@@ -87,6 +94,21 @@ oci_sample() {
 
 has_oci_sample() {
   curl -fsS "$1/_polyqueue/accounts/default" | grep '"api":"OCI","name":"orders".*"name":"review"'
+}
+
+keys_commands() {
+  local port url request=(--data 'Action=CreateQueue&QueueName=page')
+  export DOCKER_BUILDKIT=1 # which built the image last
+  unset POSTGRES_PASSWORD # it would override .env
+  install -d -m 755 "$checkout/keys"
+  install -m 644 <(echo 'sqs: [{id: AKIDPAGE, secret: page-secret}]') "$checkout/keys/keys.yaml"
+  trap 'cd "$checkout" && docker compose down --volumes && rm -r keys .env' EXIT
+  start_as_written "$checkout" docs/operations/access-control.md '<!-- keys-command -->' 9324
+
+  curl -fsS "${request[@]}" --aws-sigv4 aws:amz:us-east-1:sqs --user AKIDPAGE:page-secret "$url" | grep '/page</QueueUrl>'
+  curl -sS "${request[@]}" "$url" | grep '<Code>MissingAuthenticationToken</Code>'
+  # Without the override, both containers would agree on the default password
+  (cd "$checkout" && docker compose exec -T postgres printenv POSTGRES_PASSWORD | grep -xFf <(cut -d = -f 2 .env))
 }
 
 # The other compose files load a file in the same way. This one has another format, and a path that leaves a directory
