@@ -37,9 +37,10 @@
   </developers>
 
   <properties>
+    <java.version>25</java.version>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
-    <aws.sdk.v1.version>1.12.780</aws.sdk.v1.version>
+    <aws.sdk.v1.version>1.12.797</aws.sdk.v1.version>
     <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
     <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
@@ -151,39 +152,6 @@
     </dependency>
   </dependencies>
 
-  <!-- src/resolver extends a class of Java 18. Stubs of that API let Java 17 build the same jar as later versions -->
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>src/resolver/resources</directory>
-      </resource>
-    </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>resolver</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <compileSourceRoots>${project.basedir}/src/resolver/java</compileSourceRoots>
-              <implicit>none</implicit>
-              <compilerArgs combine.children="append">
-                <arg>--patch-module=java.base=${project.basedir}/src/resolver/stubs</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <!-- Adds NullAway. Error Prone's other checks run in the server's build, which compiles this code too -->
     <profile>
@@ -208,12 +176,12 @@
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
-                  <version>2.42.0</version>
+                  <version>2.54.0</version>
                 </path>
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
+                  <version>0.14.4</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>
@@ -230,7 +198,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>ossrh</flattenMode>
               <outputDirectory>${project.build.directory}</outputDirectory>

@@ -1,7 +1,6 @@
 package dev.polyqueue.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.polyqueue.clients.TestRuns.Run;
@@ -20,10 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** No JUnit test reaches a real queue. One listener plays both the clouds and a proxy. */
 @Slow
 class CloudsIT {
-
-    private static final Path RESOLVER = Path.of("clients/java/src/resolver").toAbsolutePath();
 
     /** Gives the client's resolver one that leads every name to the listener, in place of Java's built-in one. */
     private static final String LOOPBACK_RESOLVER = """
@@ -111,8 +106,7 @@ class CloudsIT {
                 "-Dalibabacloud.accessKeyIdSecret=secret",
                 "-Dalibabacloud.sessionToken=token");
 
-        Run run = start(TestRuns.JAVA, options, "Refused", "DefaultCredentials", "InSpring")
-                .finish();
+        Run run = start(options, "Refused", "DefaultCredentials", "InSpring").finish();
 
         developer.deleteAccount();
         assertThat(run.output()).contains("passed: 11");
@@ -121,12 +115,7 @@ class CloudsIT {
 
     @Test
     void onlyATestWithoutPolyqueueMayCallAws() throws Exception {
-        Run run = start(
-                        TestRuns.JAVA,
-                        List.of(hostsFile()),
-                        "AwsWithPolyqueue",
-                        "AwsWithoutPolyqueue",
-                        "AwsWithoutSystemProperties")
+        Run run = start(List.of(hostsFile()), "AwsWithPolyqueue", "AwsWithoutPolyqueue", "AwsWithoutSystemProperties")
                 .finish();
 
         assertThat(run.output()).contains("passed: 3").containsPattern("afterwards: .*blocked a request to sqs");
@@ -135,44 +124,21 @@ class CloudsIT {
     }
 
     @Test
-    void onJava17TheMnsSdkCannotLookUpItsHost() throws Exception {
-        if (Runtime.version().feature() > 17) {
-            return; // CI allows no such skip, and the next test covers this Java
-        }
-        Run run = start(TestRuns.JAVA, List.of(hostsFile()), "RefusedLookup").finish();
-
-        assertThat(run.output()).contains("passed: 1").doesNotContain("Polyqueue warning");
-        assertThat(requestedHosts).isEmpty();
-    }
-
-    /** The server's build does not compile the resolver, because Java 17 needs stubs for it. */
-    @Test
-    void fromJava18TheMnsSdkCannotLookUpItsHost() throws Exception {
-        Optional<Path> jdk = newerJdk();
-        assumeTrue(jdk.isPresent(), "needs Java 18 or later, in /usr/lib/jvm or on the PATH");
+    void theMnsSdkCannotLookUpItsHost() throws Exception {
         String exports = "--add-exports=java.base/sun.net=ALL-UNNAMED";
         Path classes = home.resolve("classes");
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
         Files.writeString(services.resolve("java.net.spi.InetAddressResolverProvider"), "Loopback");
-        runs.start(
-                        List.of(
-                                jdk.get().resolve("bin/javac").toString(),
-                                "-proc:none",
-                                exports,
-                                "-d",
-                                classes.toString(),
-                                RESOLVER.resolve("java/dev/polyqueue/junit/QueueHostResolver.java")
-                                        .toString(),
-                                Files.writeString(home.resolve("Loopback.java"), LOOPBACK_RESOLVER)
-                                        .toString()),
-                        Map.of())
-                .finish();
+        Path source = Files.writeString(home.resolve("Loopback.java"), LOOPBACK_RESOLVER);
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, exports, "-d", classes.toString(), source.toString());
+        assertThat(status).isZero();
+        // Java uses the first resolver on the class path
         variables.put("CLASSPATH", classes + File.pathSeparator + System.getProperty("java.class.path"));
 
-        Run run = start(jdk.get().resolve("bin/java").toString(), List.of(exports), "RefusedLookup")
-                .finish();
+        Run run = start(List.of(exports), "RefusedLookup").finish();
 
-        assertThat(run.output()).contains("passed: 1");
+        assertThat(run.output()).contains("passed: 1").doesNotContain("Polyqueue warning");
         assertThat(requestedHosts).isEmpty();
     }
 
@@ -180,7 +146,7 @@ class CloudsIT {
     void aRealKeyInAlibabasVariableFailsTheClass() throws Exception {
         variables.put("ALIBABA_CLOUD_ACCESS_KEY_ID", "LTAIDEVELOPER");
 
-        Run run = start(TestRuns.JAVA, List.of(hostsFile()), "RefusedLookup");
+        Run run = start(List.of(hostsFile()), "RefusedLookup");
 
         assertThat(run.exitStatus()).isOne();
         assertThat(run.output()).contains("the key in ALIBABA_CLOUD_ACCESS_KEY_ID", "Unset that variable");
@@ -194,29 +160,9 @@ class CloudsIT {
                         home.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", CloudSample.HOSTS));
     }
 
-    private static Optional<Path> newerJdk() throws IOException {
-        if (Runtime.version().feature() >= 18) {
-            return Optional.of(Path.of(System.getProperty("java.home")));
-        }
-        Path installed = Path.of("/usr/lib/jvm");
-        try (Stream<Path> jdks = Files.isDirectory(installed) ? Files.list(installed) : Stream.empty()) {
-            Stream<Path> onPath = Pattern.compile(File.pathSeparator)
-                    .splitAsStream(System.getenv().getOrDefault("PATH", ""))
-                    .map(Path::of);
-            // Java 18 added this tool
-            Optional<Path> tool = Stream.concat(jdks.map(jdk -> jdk.resolve("bin")), onPath)
-                    .map(bin -> bin.resolve("jwebserver"))
-                    .filter(Files::exists)
-                    .findFirst();
-            return tool.isEmpty()
-                    ? tool
-                    : Optional.of(tool.get().toRealPath().resolve("../..").normalize());
-        }
-    }
-
-    private Run start(String java, List<String> options, String... samples) throws IOException {
+    private Run start(List<String> options, String... samples) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                java,
+                TestRuns.JAVA,
                 "-XX:TieredStopAtLevel=1",
                 "-Duser.home=" + home,
                 "-Dlistener.port=" + listener.getAddress().getPort()));

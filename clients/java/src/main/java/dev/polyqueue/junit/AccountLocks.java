@@ -1,7 +1,6 @@
 package dev.polyqueue.junit;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +19,8 @@ final class AccountLocks implements ResourceLocksProvider {
 
     @Override
     public Set<Lock> provideForNestedClass(List<Class<?>> enclosingTypes, Class<?> testClass) {
-        List<Class<?>> classes = new ArrayList<>(enclosingTypes);
-        classes.add(testClass);
-        Collections.reverse(classes);
+        List<Class<?>> classes = new ArrayList<>(enclosingTypes.reversed());
+        classes.addFirst(testClass);
         PolyqueueTest annotation = AccountScope.annotation(classes).orElseThrow();
         Set<Lock> locks = new HashSet<>();
         if (Framework.of(classes).usesSystemProperties(annotation)) {

@@ -26,7 +26,7 @@ enum AccountScope {
             case NONE ->
                 switch (annotation.account()) {
                     case SHARED, DEFAULT -> CLASS;
-                    case AUTO, PER_TEST -> startsOnce(classes.get(0)) ? CLASS : TEST;
+                    case AUTO, PER_TEST -> startsOnce(classes.getFirst()) ? CLASS : TEST;
                 };
         };
     }

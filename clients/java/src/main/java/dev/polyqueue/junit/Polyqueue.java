@@ -246,7 +246,7 @@ public final class Polyqueue {
             throw new IllegalArgumentException(
                     "%s has more than one %s named %s: %s".formatted(owner, kind, name, values(found, address)));
         }
-        return found.get(0);
+        return found.getFirst();
     }
 
     private static List<String> values(List<JsonObject> objects, String field) {

@@ -236,7 +236,7 @@ final class PolyqueueExtension
      */
     private static ManagedAccount quarkusAccount(ExtensionContext context) {
         List<ExtensionContext> classContexts = classContexts(context);
-        String classId = classContexts.get(classContexts.size() - 1).getUniqueId();
+        String classId = classContexts.getLast().getUniqueId();
         Object key = List.of(classId, annotation(context));
         Store store = store(context.getRoot());
         ManagedAccount account = store.get(key, ManagedAccount.class);

@@ -32,7 +32,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     private record TestClass(UniqueId id, List<Class<?>> classes) {
 
         Class<?> type() {
-            return classes.get(0);
+            return classes.getFirst();
         }
 
         Optional<PolyqueueTest> annotation() {
@@ -165,7 +165,8 @@ public final class PolyqueueTestListener implements TestExecutionListener {
      */
     private ManagedAccount openQuarkusAccount(TestClass first) {
         List<QueueFile> queueFiles = quarkusQueueFiles(first);
-        ManagedAccount account = ManagedAccount.open(quarkusAnnotations(first).get(0), first.type(), Framework.QUARKUS);
+        ManagedAccount account =
+                ManagedAccount.open(quarkusAnnotations(first).getFirst(), first.type(), Framework.QUARKUS);
         queueFiles.stream().skip(1).filter(file -> !file.contents().isEmpty()).forEach(account.polyqueue()::declare);
         return account;
     }

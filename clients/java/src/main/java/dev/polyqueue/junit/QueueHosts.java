@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Amazon's SDKs load {@link AwsRequestGuard} and {@link AwsV1RequestGuard}.
  *   <li>Oracle's SDK loads {@link OciRequestGuard}.
  *   <li>Alibaba's generated SDKs and Java's own HTTP clients ask the default {@link ProxySelector}.
- *   <li>The MNS SDK has no extension point, but its lookups go through {@link NameServiceGuard} on Java 17, and through
- *       {@code QueueHostResolver} on later versions.
+ *   <li>The MNS SDK has no extension point, but its lookups go through {@link QueueHostResolver}.
  * </ul>
  */
 final class QueueHosts {
@@ -58,9 +57,6 @@ final class QueueHosts {
     static void refuse() {
         if (System.setProperty(REFUSING, "true") == null) {
             ProxySelector.setDefault(new RefusingSelector(ProxySelector.getDefault()));
-            if (Runtime.version().feature() == 17) {
-                NameServiceGuard.install();
-            }
         }
     }
 

@@ -128,7 +128,7 @@ final class TriggerListener implements AutoCloseable {
     private static CompletableFuture<Boolean> warnAtTimeout(Function invoked, Consumer<String> warn) {
         long seconds = invoked.timeout().toSeconds();
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
-        var unused = inTime.completeOnTimeout(false, seconds, TimeUnit.SECONDS).thenAccept(returned -> {
+        var _ = inTime.completeOnTimeout(false, seconds, TimeUnit.SECONDS).thenAccept(returned -> {
             if (!returned) {
                 warn.accept("The function " + invoked.name() + " ran longer than its Timeout of " + seconds
                         + " s. AWS would stop it and retry the event");

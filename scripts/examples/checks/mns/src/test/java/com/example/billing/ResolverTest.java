@@ -9,19 +9,18 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;
 
-/** The client's jar has the resolver, whichever Java has built it. */
+/** The client's jar has the resolver. */
 @PolyqueueTest
 class ResolverTest {
 
     @Test
-    void isPackagedAndWorksFromJava18() throws UnknownHostException {
+    void isPackagedAndWorks() throws UnknownHostException {
         assertNotNull(PolyqueueTest.class.getResource("QueueHostResolver.class"));
         assertNotNull(PolyqueueTest.class.getResource("/META-INF/services/java.net.spi.InetAddressResolverProvider"));
         assertTrue(InetAddress.getByName("localhost").isLoopbackAddress());
-        if (Runtime.version().feature() >= 18) {
-            var refusal = assertThrows(UnknownHostException.class, () -> InetAddress.getByName("0.mns.test.aliyuncs.com"));
 
-            assertTrue(refusal.getMessage().contains("blocked a request"), refusal.getMessage());
-        }
+        var refusal = assertThrows(UnknownHostException.class, () -> InetAddress.getByName("0.mns.test.aliyuncs.com"));
+
+        assertTrue(refusal.getMessage().contains("blocked a request"), refusal.getMessage());
     }
 }

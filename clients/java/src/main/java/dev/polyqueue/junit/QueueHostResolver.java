@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Refuses to look up the hosts that {@link QueueHosts} refuses, and leaves all others to Java's built-in resolver.
  *
- * <p>Java 18 and later find this class in {@code META-INF/services}. It is not meant to be used directly.
+ * <p>Java finds this class in {@code META-INF/services}. It is not meant to be used directly.
  */
 public final class QueueHostResolver extends InetAddressResolverProvider {
 
