@@ -89,7 +89,7 @@ function platformOf(java, env) {
   const options = { env: withoutAgents(env), encoding: 'utf8', timeout: 60_000, windowsHide: true };
   const { stderr } = spawnSync(java, ['-XshowSettings:properties', '-version'], options);
   const [system, processor] = [/os\.name = (\S+)/, /os\.arch = (\S+)/].map((setting) => stderr?.match(setting)?.[1]);
-  if (!system || !processor) throw new Error(`Cannot run ${java}. Install Java 17 or later, or set POLYQUEUE_URL`);
+  if (!system || !processor) throw new Error(`Cannot run ${java}. Install Java 25 or later, or set POLYQUEUE_URL`);
   return `${system.toLowerCase()}-${processor.replace('x86_64', 'amd64').replace('aarch64', 'arm64')}`;
 }
 
@@ -184,7 +184,7 @@ async function* chunks(url, size, deadline, { env, notify, silenceSeconds = SILE
   }
 }
 
-/** Avoids fetch, which uses a proxy only if Node was started with an option. Node 20 ignores proxyEnv. */
+/** Avoids fetch, which uses a proxy only if Node was started with an option. */
 async function get(url, env, signal, redirects = 0) {
   const http = require(url.protocol === 'https:' ? 'node:https' : 'node:http');
   const agent = new http.Agent({ proxyEnv: env });

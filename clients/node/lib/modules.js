@@ -5,14 +5,11 @@ const Module = require('node:module');
 const path = require('node:path');
 const { pathToFileURL } = require('node:url');
 const vm = require('node:vm');
-const { MessageChannel } = require('node:worker_threads');
 const { failedModule, parsedEsModules } = require('./loading');
-const { mainGlobal, shared } = require('./main-context');
+const { mainGlobal } = require('./main-context');
 const { CANARIES, fileOf, isProjectModule } = require('./project');
-const { initialize, resolve } = require('./resolve-hook');
+const { resolve, state } = require('./resolve-hook');
 const { jestState } = require('./runners');
-
-const state = (shared.modules ??= { copies: 0, activeCopy: new Int32Array(new SharedArrayBuffer(4)) });
 
 const seenCanaries = new WeakSet();
 /** The files of which the test or a function has had a working copy. */
@@ -21,7 +18,7 @@ const failedCopies = new Set();
 let foundCaches;
 
 class ProjectCopy {
-  #number = ++state.copies;
+  #number;
   /** For each module cache, the entries that are set aside: the test's during a turn, and otherwise this copy's. */
   #setAside;
   #listed;
@@ -32,7 +29,7 @@ class ProjectCopy {
 
   constructor(caches, listed) {
     this.#listed = listed;
-    state.port?.postMessage([this.#number, listed]);
+    this.#number = state.listedByCopy.push(listed) - 1;
     this.#setAside = new Map(caches.map((cache) => [cache, []]));
   }
 
@@ -78,13 +75,12 @@ class ProjectCopy {
 
   enter() {
     this.#swap(true);
-    state.listed = this.#listed;
-    Atomics.store(state.activeCopy, 0, this.#number);
+    state.activeCopy = this.#number;
   }
 
   leave() {
     this.#swap(!failedCopies.has(this.#number));
-    Atomics.store(state.activeCopy, 0, 0);
+    state.activeCopy = 0;
   }
 
   #swap(outgoingWorks) {
@@ -170,15 +166,11 @@ async function sandboxCaches() {
 }
 
 function hookIntoNode() {
-  if (state.port) return;
+  if (state.isHooked) return;
+  state.isHooked = true;
   // The latest hook sees a URL last. So let node:test register its own now, rather than with a later test's mock
   require('node:test').mock.module?.(pathToFileURL(CANARIES[1]).href).restore();
-  const { port1, port2 } = new MessageChannel();
-  const data = { activeCopy: state.activeCopy, port: port2 };
-  state.port = port1;
-  initialize(data);
-  if (Module.registerHooks) Module.registerHooks({ resolve });
-  else Module.register('./resolve-hook.js', pathToFileURL(__filename), { data, transferList: [port2] });
+  Module.registerHooks({ resolve });
   importRequiredEsModules();
 }
 
@@ -187,10 +179,9 @@ function importRequiredEsModules() {
   const compile = Module.prototype._compile;
   Module.prototype._compile = function (...args) {
     const [, file, format] = args;
-    const copy = Atomics.load(state.activeCopy, 0);
-    if (!copy || !/^module/.test(format) || !isProjectModule(file, state.listed)) return compile.apply(this, args);
-    if (!Module.registerHooks)
-      throw new Error(`Before Node 22.15, a function cannot require its own copy of ${file}. Use import() instead`);
+    const copy = state.activeCopy;
+    if (!copy || !/^module/.test(format) || !isProjectModule(file, state.listedByCopy[copy]))
+      return compile.apply(this, args);
     compile.call(this, `export * as all from ${JSON.stringify(pathToFileURL(file))}`, `${file}.${copy}`, 'module');
     const { all } = this.exports;
     this.exports = all['module.exports'] ?? ('default' in all ? { __esModule: true, ...all } : all);

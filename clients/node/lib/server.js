@@ -38,7 +38,7 @@ async function startServer(env) {
   }
 
   try {
-    const url = await awaitUrl(child, image ? 'Docker' : 'Java 17 or later');
+    const url = await awaitUrl(child, image ? 'Docker' : 'Java 25 or later');
     if (!image) return { url, stop };
     const mapping = execFileSync('docker', ['port', container, CONTAINER_PORT], {
       env,

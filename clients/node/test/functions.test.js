@@ -17,8 +17,8 @@ function setUp(t) {
 }
 
 function latch() {
-  let open;
-  return { opened: new Promise((resolve) => (open = resolve)), open };
+  const { promise, resolve } = Promise.withResolvers();
+  return { opened: promise, open: resolve };
 }
 
 test('neither the shell nor the template supplies what it must not', async (t) => {

@@ -171,7 +171,7 @@ for (const [answer, limits, problem] of [
 }
 
 for (const [java, problem] of [
-  ['exit 1', /Install Java 17/],
+  ['exit 1', /Install Java 25/],
   ['echo os.arch = ppc64 os.name = AIX >&2', /no Polyqueue server jar for aix-ppc64/],
 ]) {
   test(`nothing is downloaded that cannot run: ${problem.source}`, async (t) => {

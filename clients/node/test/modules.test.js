@@ -1,10 +1,8 @@
 // Each function has its own copy of the project's modules. project/layouts.cjs holds the checks.
 const assert = require('node:assert/strict');
 const { symlinkSync } = require('node:fs');
-const { registerHooks } = require('node:module');
 const path = require('node:path');
 const { test } = require('node:test');
-const { createAccount } = require('..');
 const { createProject, JEST, VITEST } = require('./support');
 
 const CONFIG = '{ url: process.env.QUEUE_URL, onlyFirst: process.env.ONLY_FIRST }';
@@ -79,7 +77,7 @@ const STANDARD = `
   'an imported layer': { first: 'import-layer.handler' },
   'createRequire': { first: 'create-require.handler' },
   'a loader that imports': { first: { load: async () => (await import('./standard.mjs')).handler } },`;
-const REQUIRED = registerHooks ? "'a required ES module': { first: 'require-standard.handler' }," : '';
+const REQUIRED = "'a required ES module': { first: 'require-standard.handler' },";
 const TYPESCRIPT = `
   'TypeScript': { first: 'typed.handler', importConfig: async () => (await import('./settings')).config },
   'TypeScript with a loader': { first: { load: async () => (await import('./typed')).handler } },
@@ -162,12 +160,4 @@ test('a runner whose module cache cannot be found is refused', async (t) => {
   const { status, output } = await project.node([VITEST, 'run', 'a.test.ts']);
 
   assert.equal(status, 0, output);
-});
-
-test('a required ES module that cannot be copied is refused', { skip: Boolean(registerHooks) }, async (t) => {
-  const { directory } = createProject(t, FILES);
-  const account = createAccount({ queues: path.join(directory, 'functions.yaml') });
-  t.after(() => account.close());
-
-  await assert.rejects(account.trigger('First', path.join(directory, 'require-standard.handler')), /import\(\)/);
 });

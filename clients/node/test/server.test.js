@@ -90,7 +90,7 @@ describe('a server', { concurrency: 2 }, () => {
   test('needs Java', async (t) => {
     const { output } = await runWithoutServer(t, ['-e', CREATE], { variables: { JAVA_HOME: '/nowhere' } });
 
-    assert.match(output, /Cannot run \/nowhere\/bin\/java. Install Java 17/);
+    assert.match(output, /Cannot run \/nowhere\/bin\/java. Install Java 25/);
   });
 
   test('stops when the whole run is killed', { timeout: 120_000 }, async (t) => {

@@ -21,8 +21,8 @@ function setUp(t) {
 }
 
 function latch() {
-  let open;
-  return { opened: new Promise((resolve) => (open = resolve)), open };
+  const { promise, resolve } = Promise.withResolvers();
+  return { opened: promise, open: resolve };
 }
 
 test('the handler gets batches and a context, and may use the synchronous tools', async (t) => {
