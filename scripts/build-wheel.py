@@ -8,13 +8,9 @@ import base64
 import hashlib
 import re
 import sys
+import tomllib
 import zipfile
 from pathlib import Path
-
-try:
-    import tomllib
-except ImportError:  # Python 3.10
-    from pip._vendor import tomli as tomllib
 
 source, output = map(Path, sys.argv[1:])
 project = tomllib.loads((source / "pyproject.toml").read_text(encoding="utf-8"))["project"]

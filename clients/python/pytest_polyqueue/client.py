@@ -169,7 +169,7 @@ class Polyqueue:
             self._call("POST", "reset", wait="0s")
         _report(created["notes"], created["warnings"])
 
-    def __enter__(self) -> "Polyqueue":
+    def __enter__(self) -> Polyqueue:
         return self
 
     def __exit__(self, *exception: object) -> None:
@@ -445,7 +445,7 @@ class Polyqueue:
         topic: str | None = None,
         outcome: Outcome | None = None,
         error: str | None = None,
-        fault: "Fault | None" = None,
+        fault: Fault | None = None,
         after: int | None = None,
         at_least: int | None = None,
         exactly: int | None = None,
@@ -504,7 +504,7 @@ class Polyqueue:
         topic: str | None = None,
         outcome: Outcome | None = None,
         error: str | None = None,
-        fault: "Fault | None" = None,
+        fault: Fault | None = None,
         after: int | None = None,
     ) -> list[Json]:
         """Returns the matching requests so far, oldest first, without waiting. Includes rejected requests.
@@ -656,7 +656,7 @@ class Polyqueue:
         probability: float | None = None,
         seed: int | None = None,
         expires_in: Duration | None = None,
-    ) -> "Fault":
+    ) -> Fault:
         """Applies a fault to the next matching request. The test fails if the fault never hits a request.
 
         ``inject("DeleteMessage", queue="orders", error=True)``, ``inject(queue="orders", duplicate=True)``
@@ -706,8 +706,7 @@ class Polyqueue:
 
     def now(self) -> datetime.datetime:
         """Returns the current time on the account's clock, in UTC."""
-        seconds, _, fraction = self._call("GET", "clock")["now"].removesuffix("Z").partition(".")
-        return datetime.datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}+00:00")  # the only form for Python 3.10
+        return datetime.datetime.fromisoformat(self._call("GET", "clock")["now"])
 
     def advance(self, by: Duration) -> Json:
         """Moves the account's clock forward. The application's own timers are not affected.
@@ -900,14 +899,14 @@ class _Connection:
             return dict(json.loads(text or "{}"))
         try:
             message = json.loads(text)["detail"]
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             message = text
         if status in (408, 409):
             raise CheckFailed(message)
         raise ValueError(message) if status == 400 else RuntimeError(f"Polyqueue responded with {status}: {message}")
 
 
-def _write_oci_config(contents: Json) -> "tempfile.TemporaryDirectory[str]":
+def _write_oci_config(contents: Json) -> tempfile.TemporaryDirectory[str]:
     directory = tempfile.TemporaryDirectory(prefix="polyqueue-oci-")
     key_file = Path(directory.name, "key.pem")
     key_file.write_text(contents["privateKey"])

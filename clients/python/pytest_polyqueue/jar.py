@@ -98,7 +98,7 @@ def _platform(java: str) -> str:
         ).stderr
         system, processor = (re.findall(rf"os\.{name} = (\S+)", settings)[0] for name in ("name", "arch"))
     except (OSError, subprocess.SubprocessError, IndexError) as error:
-        raise RuntimeError(f"Cannot run {java}. Install Java 17 or later, or set POLYQUEUE_URL") from error
+        raise RuntimeError(f"Cannot run {java}. Install Java 25 or later, or set POLYQUEUE_URL") from error
     return f"{system.lower()}-{processor.replace('x86_64', 'amd64').replace('aarch64', 'arm64')}"
 
 
@@ -163,11 +163,8 @@ def _copy(url: str, size: int, file: BinaryIO, deadline: float, notify: Callable
 
 
 def _checksum(file: Path) -> str | None:
-    digest = hashlib.sha256()
     try:
         with file.open("rb") as content:
-            while chunk := content.read(BUFFER_SIZE):
-                digest.update(chunk)
+            return hashlib.file_digest(content, "sha256").hexdigest()
     except OSError:
         return None
-    return digest.hexdigest()

@@ -180,7 +180,7 @@ class Modules:
                     f'"{self._handler}" has its own copy of {self._entry(file)}. If that module can be loaded only'
                     f" once, list it in {SETTING}. Don't share it to hide a missing environment variable"
                 )
-                vars(error).setdefault("__notes__", []).append(advice)  # add_note needs Python 3.11
+                error.add_note(advice)
                 if warn:
                     warn(advice)
             raise

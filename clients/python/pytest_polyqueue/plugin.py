@@ -283,7 +283,7 @@ def pytest_xdist_setupnodes(config: pytest.Config) -> None:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_sessionstart(session: pytest.Session) -> Generator[None, None, None]:
+def pytest_sessionstart(session: pytest.Session) -> Generator[None]:
     yield  # pytest-xdist starts its workers
     session.config.stash[RUN].isolate()
 
@@ -321,7 +321,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 
 
 @pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")
-def pytest_runtest_call_with_foreign_clients(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_call_with_foreign_clients(item: pytest.Item) -> Generator[None]:
     """Fails a test in which a client was refused, even if the application has swallowed the error."""
     __tracebackhide__ = True
     run = item.config.stash[RUN]
@@ -348,7 +348,7 @@ def pytest_fixture_setup_with_triggers(request: pytest.FixtureRequest) -> Genera
 
 @pytest.hookimpl(wrapper=True)
 def pytest_fixture_setup(
-    fixturedef: "pytest.FixtureDef[object]", request: pytest.FixtureRequest
+    fixturedef: pytest.FixtureDef[object], request: pytest.FixtureRequest
 ) -> Generator[None, object, object]:
     """Watches class, module and session fixtures, which are set up before a test's account exists."""
     run = request.config.stash[RUN]
@@ -438,7 +438,7 @@ def _polyqueue_first(request: pytest.FixtureRequest) -> Iterator[None]:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
     """Fails a test that proves nothing: a fault hit no request, or a consumer accepted a dead letter too late."""
     __tracebackhide__ = True
     item.stash[VERIFIED] = False  # a plugin may run a test again

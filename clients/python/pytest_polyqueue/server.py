@@ -51,7 +51,7 @@ class Server:
                 start_new_session=True,  # so that it can clean up when the whole process group of the tests is killed
             )
         except OSError as error:
-            needed = "Docker" if image else "Java 17 or later"
+            needed = "Docker" if image else "Java 25 or later"
             raise RuntimeError(f"Cannot run {command[0]}. Install {needed}, or set POLYQUEUE_URL") from error
         if sys.platform != "win32":  # a forked worker, as from multiprocessing, would keep the input open
             assert self._process.stdin

@@ -86,7 +86,7 @@ class Trigger:
                 self._handler = handler
             undo.pop_all()
 
-    def __enter__(self) -> "Trigger":
+    def __enter__(self) -> Trigger:
         return self
 
     def __exit__(self, *exception: object) -> None:

@@ -45,7 +45,7 @@ class _Turn:
     variables: Mapping[str, str | None]
     modules: Modules | None  # None for those of the test
 
-    def can_run_with(self, other: "_Turn") -> bool:
+    def can_run_with(self, other: _Turn) -> bool:
         return self.variables == other.variables and self.modules is other.modules
 
 

@@ -187,7 +187,7 @@ def test_a_failed_download_is_explained_and_leaves_nothing(site, monkeypatch, pa
 @pytest.mark.parametrize(
     ("java", "problem"),
     [
-        ("exit 1", "Install Java 17"),
+        ("exit 1", "Install Java 25"),
         ("echo os.arch = ppc64 os.name = AIX >&2", "no Polyqueue server jar for aix-ppc64"),
     ],
 )
