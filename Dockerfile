@@ -9,7 +9,7 @@
 # --mount, --chmod, BUILDPLATFORM or TARGETARCH.
 
 # Runs on the image's platform, emulated if necessary, so pom.xml selects the right PostgreSQL
-FROM docker.io/library/maven:3.9.16-eclipse-temurin-25-noble AS layers
+FROM docker.io/library/maven:3.10-eclipse-temurin-25 AS layers
 WORKDIR /build
 COPY pom.xml ./
 COPY .mvn .mvn
@@ -27,7 +27,6 @@ RUN $BUILD && java -Djarmode=tools -jar target/polyqueue.jar extract --layers --
     && install -m 644 target/classes/META-INF/LICENSE target/classes/META-INF/THIRD-PARTY-NOTICES.txt layers/application \
     && find layers -exec touch -d 2026-01-01T00:00:00Z {} +
 
-# Java 25 needs a third less processor time per request than 17.
 FROM docker.io/library/eclipse-temurin:25.0.5.1_2-jre-resolute AS server
 # For the health checks in other people's compose files
 RUN apt-get update -q && apt-get install -y -q --no-install-recommends curl wget jq netcat-openbsd && rm -rf /var/lib/apt/lists/*

@@ -26,7 +26,7 @@ conda_install() {
 # require <name> <oldest version> <command that prints the version...>
 require() {
   local found
-  found=$("${@:3}" 2>&1 | grep -oE '[0-9]+(\.[0-9]+)*' | sed -n 1p) || found=0
+  found=$("${@:3}" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)*' | sed -n 1p) || found=0
   printf '%s\n' "$2" "$found" | sort -C -V || fail "Install $1 $2 or later."
 }
 

@@ -12,7 +12,7 @@ fail() {
 }
 
 [[ $* == '' || $* == --no-build ]] || fail 'Usage: scripts/install.sh [--no-build]'
-command -v mvn >/dev/null || fail 'Cannot find mvn. Install Maven and Java 17 or later, and run this script again.'
+command -v mvn >/dev/null || fail 'Cannot find mvn. Install Maven 3.10 and Java 25 or later, and run this script again.'
 source scripts/cache.sh
 
 if [[ $* == --no-build ]]; then
@@ -31,15 +31,15 @@ trap 'rm -rf "$scratch"' EXIT
 cp target/polyqueue.jar "$scratch"
 mv "$scratch/polyqueue.jar" "$cache"
 
-node='Skipped. Install Node 20.12 or later, and run this script again.'
+node='Skipped. Install Node 26 or later, and run this script again.'
 if command -v npm >/dev/null; then
   (cd clients/node && npm pack --silent --pack-destination "$scratch" >/dev/null)
   mv "$scratch"/*.tgz "$cache/polyqueue-test.tgz"
   node="npm install --save-dev $(printf %q "$cache/polyqueue-test.tgz")"
 fi
 
-python='Skipped. Install Python 3.10 or later, and run this script again.'
-if python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null; then
+python='Skipped. Install Python 3.14 or later, and run this script again.'
+if python3 -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null; then
   wheel=$(python3 scripts/build-wheel.py clients/python "$scratch")
   rm -f "$cache"/pytest_polyqueue-*.whl
   mv "$scratch/$wheel" "$cache"

@@ -5,7 +5,7 @@
 set -euo pipefail
 
 endpoint=${1:-http://localhost:9324}
-version=2.139.1
+version=2.150.1
 scripts=$(cd "$(dirname "$0")" && pwd)
 packages=$scripts/../target/oci-node
 

@@ -16,7 +16,7 @@ body:
     id: client
     attributes:
       label: Which client and version?
-      placeholder: AWS SDK for Java 2.57.8, or curl
+      placeholder: AWS SDK for Java 2.61.10, or curl
     validations:
       required: true
   - type: textarea

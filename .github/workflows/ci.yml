@@ -11,34 +11,26 @@ concurrency:
 jobs:
   # The stages of .ci/run, side by side
   stage:
-    name: ${{ matrix.stage }} (Java ${{ matrix.java }})
+    name: ${{ matrix.stage }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         stage: [quick, static, lint, examples, slow]
-        java: [17, 21, 25]
-        exclude:
-          - { stage: lint, java: 21 }
-          - { stage: lint, java: 25 }
-        include:
-          - { java: 17, node: 20, python: '3.10' }
-          - { java: 21, node: 22, python: '3.12' }
-          - { java: 25, node: 24, python: '3.14' }
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
-          python-version: ${{ matrix.python }}
+          python-version-file: .python-version
       - if: matrix.stage != 'quick' && matrix.stage != 'static'
         uses: actions/setup-go@v6
         with:
@@ -52,27 +44,23 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() && (matrix.stage == 'quick' || matrix.stage == 'slow') }}
         with:
-          name: java-${{ matrix.java }}-${{ matrix.stage }}
+          name: stage-${{ matrix.stage }}
           path: target/ci/
 
   report:
     needs: stage
     runs-on: ubuntu-24.04
     timeout-minutes: 15
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 21, 25]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - uses: actions/download-artifact@v8
         with:
-          pattern: java-${{ matrix.java }}-*
+          pattern: stage-*
           merge-multiple: true
           path: target/ci
       - run: .ci/run report | tee -a "$GITHUB_STEP_SUMMARY"
@@ -80,7 +68,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
-          name: coverage-of-java-${{ matrix.java }}
+          name: coverage
           path: target/ci/coverage/
 
   # What a user does first, and on macOS the quick tests. The slow tests need Linux
@@ -99,14 +87,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
-          python-version: '3.14'
+          python-version: '3.15' # what users have
       - name: Run the Maven half of the README's run command in PowerShell
         shell: pwsh
         run: |
@@ -166,13 +154,13 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
-          python-version: '3.14'
+          python-version-file: .python-version
       - run: grep -E '^(boto3|pytest)==' scripts/requirements.txt | xargs pip install build 'flit_core<4' twine
       - run: scripts/release.sh "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
 
@@ -184,7 +172,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: scripts/containers.sh --all
       - uses: actions/upload-artifact@v7
@@ -228,7 +216,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: >-
           bench/run.sh --warm-up 1 --max-warm-up 1 --repetitions 2 --seconds 1 --rest 0

@@ -19,14 +19,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
-          python-version: '3.14'
+          python-version-file: .python-version
       - if: startsWith(matrix.example, 'python-')
         run: |
           python -m venv "$RUNNER_TEMP/venv"

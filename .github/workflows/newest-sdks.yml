@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-python@v7
         with:
-          python-version: '3.14'
+          python-version-file: .python-version
       - run: pip install --upgrade botocore oci pyyaml
       - run: python scripts/sdk-coverage.py
   conformance:
@@ -28,7 +28,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Upgrade the SDKs
         run: |

@@ -57,13 +57,13 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
-          python-version: '3.14'
+          python-version-file: .python-version
       - uses: actions/setup-go@v6
         with:
           go-version-file: examples/go-compose/go.mod
@@ -97,13 +97,13 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-python@v7
         with:
-          python-version: '3.14'
+          python-version-file: .python-version
       - run: grep -E '^(boto3|pytest)==' scripts/requirements.txt | xargs pip install build 'flit_core<4' twine
       - run: scripts/release.sh "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v7
@@ -222,7 +222,7 @@ jobs:
           path: release
       - uses: actions/setup-node@v7
         with:
-          node-version: 24 # with an npm that supports trusted publishing
+          node-version: 26
       - run: npm publish ./release/npm/*.tgz --access public --tag ${{ contains(needs.check.outputs.version, '-') && 'next' || 'latest' }}
 
   pypi:

@@ -1,4 +1,4 @@
-FROM docker.io/library/golang:1.25
+FROM docker.io/library/golang:1.27
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

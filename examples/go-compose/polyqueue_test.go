@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/credentials"
 	"github.com/aws/aws-sdk-go-v2/service/sqs"
 )
@@ -51,7 +50,7 @@ func newAccount(t *testing.T) *account {
 // client returns an SQS client whose access key selects the account.
 func (a *account) client() *sqs.Client {
 	keys := credentials.NewStaticCredentialsProvider(a.AccessKeyID, a.SecretAccessKey, "")
-	return sqs.New(sqs.Options{Region: a.Region, Credentials: keys, BaseEndpoint: aws.String(endpoint())})
+	return sqs.New(sqs.Options{Region: a.Region, Credentials: keys, BaseEndpoint: new(endpoint())})
 }
 
 // expect waits until the events that the query describes have happened.

@@ -8,7 +8,6 @@ import (
 	"log"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/aws-sdk-go-v2/service/sqs"
 )
@@ -47,11 +46,11 @@ func main() {
 }
 
 func newWorker(ctx context.Context, client *sqs.Client) (*worker, error) {
-	orders, err := client.GetQueueUrl(ctx, &sqs.GetQueueUrlInput{QueueName: aws.String("orders")})
+	orders, err := client.GetQueueUrl(ctx, &sqs.GetQueueUrlInput{QueueName: new("orders")})
 	if err != nil {
 		return nil, fmt.Errorf("cannot find the queue orders: %w", err)
 	}
-	invoices, err := client.GetQueueUrl(ctx, &sqs.GetQueueUrlInput{QueueName: aws.String("invoices")})
+	invoices, err := client.GetQueueUrl(ctx, &sqs.GetQueueUrlInput{QueueName: new("invoices")})
 	if err != nil {
 		return nil, fmt.Errorf("cannot find the queue invoices: %w", err)
 	}
@@ -95,6 +94,6 @@ func (w *worker) send(ctx context.Context, queue *string, message any) error {
 	if err != nil {
 		return err
 	}
-	_, err = w.sqs.SendMessage(ctx, &sqs.SendMessageInput{QueueUrl: queue, MessageBody: aws.String(string(body))})
+	_, err = w.sqs.SendMessage(ctx, &sqs.SendMessageInput{QueueUrl: queue, MessageBody: new(string(body))})
 	return err
 }

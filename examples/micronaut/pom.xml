@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.micronaut.platform</groupId>
     <artifactId>micronaut-parent</artifactId>
-    <version>4.10.8</version>
+    <version>4.10.12</version>
     <relativePath/>
   </parent>
 
@@ -15,8 +15,8 @@
   <version>1.0.0</version>
 
   <properties>
-    <jdk.version>17</jdk.version>
-    <release.version>17</release.version>
+    <jdk.version>25</jdk.version>
+    <release.version>25</release.version>
   </properties>
 
   <dependencies>

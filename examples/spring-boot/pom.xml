@@ -14,6 +14,10 @@
   <artifactId>billing-spring-boot</artifactId>
   <version>1.0.0</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>

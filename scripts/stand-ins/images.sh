@@ -22,7 +22,7 @@ provide_image() {
     fi
     [[ $image != */golang:* ]] || command -v go >/dev/null || skip "images cannot be pulled, and a stand-in needs Go"
     if [[ -z $stand_in_base ]]; then
-      jdk=$(newest_jdk) || skip "images cannot be pulled, and the stand-ins need JDK 25"
+      jdk=$(mvn -B -v | sed -n 's/^Java version: .*, runtime: //p')
       check "images cannot be pulled, so a base image for their stand-ins is built" make_base "$work/root"
       stand_in_base=polyqueue-stand-in
     fi
@@ -30,7 +30,7 @@ provide_image() {
   fi
 }
 
-# Builds a minimal Debian with this machine's newest Java and Maven, and the PostgreSQL that is bundled with Polyqueue
+# Builds a minimal Debian with this machine's Java and Maven, and the PostgreSQL that is bundled with Polyqueue
 make_base() {
   make_debian "$1"
   mkdir -p "$1/opt/java/openjdk"
@@ -39,17 +39,6 @@ make_base() {
   add_postgres "$1"
   tar -C "$1" -c . | docker import - polyqueue-stand-in
   rm -rf "$1"
-}
-
-newest_jdk() {
-  local jdk
-  for jdk in "${JAVA_HOME:-}" /usr/lib/jvm/*; do
-    if [[ -x $jdk/bin/javac && $("$jdk/bin/javac" -version 2>&1) =~ ^javac\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= 25)); then
-      realpath "$jdk"
-      return 0
-    fi
-  done
-  return 1
 }
 
 # Installs Debian from the mirror that this machine uses

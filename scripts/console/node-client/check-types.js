@@ -1,4 +1,5 @@
 // Runs TypeScript with tsconfig.json. The tsc command would also check the excluded files that others import.
+// This and openapi-typescript need TypeScript 5's API, which version 7 lacks.
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 

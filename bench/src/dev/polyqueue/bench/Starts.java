@@ -33,6 +33,7 @@ final class Starts implements Callable<Integer> {
 
     private static final Duration PATIENCE = Duration.ofMinutes(15);
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
+    private static final String JAVA = JAVA_HOME.resolve("bin/java").toString();
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
     private static final Path TESTS = Path.of("bench", "python").toAbsolutePath();
     private static final String THROWAWAY = "--polyqueue.throwaway=true";
@@ -70,12 +71,6 @@ final class Starts implements Callable<Integer> {
             paramLabel = "PROGRAM",
             description = "A Python with pytest, boto3 and moto[server] (${DEFAULT-VALUE})")
     private String python = "python3";
-
-    @Option(
-            names = "--image-java",
-            paramLabel = "DIRECTORY",
-            description = "Java 25, to run the image's entry point without Docker. By default this Java")
-    private Path imageJava = Runtime.version().feature() >= 25 ? JAVA_HOME : null;
 
     @Option(
             names = "--out",
@@ -138,12 +133,8 @@ final class Starts implements Callable<Integer> {
         servers.put("ElasticMQ", new ElasticMq(Benchmark.PEER, false)::start);
         servers.put("moto", this::startMoto);
         addServers(servers, "", Path.of("").toAbsolutePath(), work);
-        if (imageJava == null) {
-            Benchmark.log("The first minute of the image is left out: it needs --image-java");
-        } else {
-            servers.put("The image with Java's default inlining", entryPoint(work, "-XX:+TieredCompilation"));
-            servers.put("The image as a throwaway container", entryPoint(work, THROWAWAY));
-        }
+        servers.put("The image with Java's default inlining", entryPoint(work, "-XX:+TieredCompilation"));
+        servers.put("The image as a throwaway container", entryPoint(work, THROWAWAY));
         if (baseline != null) {
             addServers(servers, " (baseline)", baseline.toAbsolutePath(), work.resolve("baseline"));
         }
@@ -214,7 +205,7 @@ final class Starts implements Callable<Integer> {
     /** Fills a cache, and returns the command with which the clients would start a server from it. */
     private List<String> prepareLease(Path jar, Path cache) throws Exception {
         List<String> variables = List.of("XDG_CACHE_HOME=" + cache, "POLYQUEUE_EPHEMERAL=true");
-        List<String> java = List.of(java(JAVA_HOME), "-XX:TieredStopAtLevel=1", "-jar", jar.toString());
+        List<String> java = List.of(JAVA, "-XX:TieredStopAtLevel=1", "-jar", jar.toString());
         Benchmark.log("Filling the clients' cache for " + jar);
         run(isolated(
                 variables, Stream.concat(java.stream(), Stream.of("prepare")).toList()));
@@ -227,17 +218,14 @@ final class Starts implements Callable<Integer> {
         Path jar = checkout.resolve("target/polyqueue.jar");
         Path cache = directory.resolve("warm-cache");
         List<String> lease = prepareLease(jar, cache);
-        List<String> plain =
-                isolated(List.of("XDG_CACHE_HOME=" + cache), List.of(java(JAVA_HOME), "-jar", jar.toString()));
+        List<String> plain = isolated(List.of("XDG_CACHE_HOME=" + cache), List.of(JAVA, "-jar", jar.toString()));
         servers.put(
                 "`java -jar`" + suffix,
                 deployment -> deployment.startServer(port -> server(plain, deployment, port), Polyqueue.READINESS));
         servers.put("The clients' server with a warm cache" + suffix, deployment -> deployment.lease(lease));
-        if (imageJava != null) {
-            Benchmark.log("Preparing the image's files" + suffix);
-            prepareImageFiles(checkout, directory.resolve("image"));
-            servers.put("The image" + suffix, entryPoint(directory));
-        }
+        Benchmark.log("Preparing the image's files" + suffix);
+        prepareImageFiles(checkout, directory.resolve("image"));
+        servers.put("The image" + suffix, entryPoint(directory));
     }
 
     /** Starts the image's entry point without a container. */
@@ -246,7 +234,7 @@ final class Starts implements Callable<Integer> {
         program.add(0, directory.resolve("image/docker-entrypoint.sh").toString());
         // A container has no cache, and the deployment's data is deleted after each start
         return deployment -> deployment.startServer(
-                port -> onImageJava(deployment.data().resolve("cache"), server(program, deployment, port)),
+                port -> onThisJava(deployment.data().resolve("cache"), server(program, deployment, port)),
                 Polyqueue.READINESS);
     }
 
@@ -282,8 +270,7 @@ final class Starts implements Callable<Integer> {
     private void measureJar() throws Exception {
         Start start = deployment -> {
             deployment.startServer(
-                    port -> isolated(
-                            List.of(), server(List.of(java(JAVA_HOME), "-jar", JAR.toString()), deployment, port)),
+                    port -> isolated(List.of(), server(List.of(JAVA, "-jar", JAR.toString()), deployment, port)),
                     Polyqueue.READINESS);
             sendMessage(deployment);
         };
@@ -308,14 +295,14 @@ final class Starts implements Callable<Integer> {
     /** Builds the directory that a checkout's image has as /opt/polyqueue. */
     private void prepareImageFiles(Path checkout, Path image) throws Exception {
         String jar = checkout.resolve("target/polyqueue.jar").toString();
-        run(List.of(java(imageJava), "-Djarmode=tools", "-jar", jar, "extract", "--destination", image.toString()));
+        run(List.of(JAVA, "-Djarmode=tools", "-jar", jar, "extract", "--destination", image.toString()));
         Files.copy(
                 checkout.resolve("docker/docker-entrypoint.sh"),
                 image.resolve("docker-entrypoint.sh"),
                 StandardCopyOption.COPY_ATTRIBUTES);
         String train = checkout.resolve("docker/train.sh").toString();
         String extracted = image.resolve("polyqueue.jar").toString();
-        run(onImageJava(cache(), List.of("env", "REQUIRE_TRAINING=true", train, extracted, image.toString())));
+        run(onThisJava(cache(), List.of("env", "REQUIRE_TRAINING=true", train, extracted, image.toString())));
     }
 
     private void measureServer(String name, Start start) throws Exception {
@@ -356,7 +343,7 @@ final class Starts implements Callable<Integer> {
     }
 
     private void stopKeptServers() throws Exception {
-        run(isolated(List.of(), List.of(java(JAVA_HOME), "-jar", JAR.toString(), "stop")));
+        run(isolated(List.of(), List.of(JAVA, "-jar", JAR.toString(), "stop")));
     }
 
     private void stopServers() {
@@ -406,8 +393,8 @@ final class Starts implements Callable<Integer> {
         return command;
     }
 
-    private List<String> onImageJava(Path cache, List<String> command) {
-        String path = imageJava.toAbsolutePath().resolve("bin") + ":" + System.getenv("PATH");
+    private List<String> onThisJava(Path cache, List<String> command) {
+        String path = JAVA_HOME.resolve("bin") + ":" + System.getenv("PATH");
         return isolated(List.of("PATH=" + path, "XDG_CACHE_HOME=" + cache), command);
     }
 
@@ -425,10 +412,6 @@ final class Starts implements Callable<Integer> {
 
     private Path cache() {
         return work.resolve("cache");
-    }
-
-    private static String java(Path home) {
-        return home.toAbsolutePath().resolve("bin/java").toString();
     }
 
     private void run(List<String> command) throws Exception {

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class OtherLanguagesIT {
 
     static final String HAS_PYTEST =
-            "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,)'";
-    static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'";
+            "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 14) and pytest.version_tuple >= (8,)'";
+    static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)'";
 
     private static final String IMPORTS = "import alibabacloud_mns_open20220119, boto3, celery, mns, moto, oci, xdist";
 
