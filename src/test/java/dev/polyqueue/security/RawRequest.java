@@ -56,7 +56,12 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
     }
 
     Response send(int port) {
-        return send(port, false);
+        return sendAs("localhost:" + port, port);
+    }
+
+    /** Sends the request to the local port, with another {@code Host} header. */
+    Response sendAs(String host, int port) {
+        return send(host, port, false);
     }
 
     /**
@@ -64,17 +69,17 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
      * for.
      */
     Response sendWithLateBody(int port) {
-        return send(port, true);
+        return send("localhost:" + port, port, true);
     }
 
-    private Response send(int port, boolean late) {
+    private Response send(String host, int port, boolean late) {
         boolean chunked = late && !headers.containsKey("Content-Length"); // which OCI Queue signs
         RawRequest framed = chunked
                 ? with("Transfer-Encoding", "chunked")
                 : with("Content-Length", Integer.toString(body.length()));
         RawRequest complete = late ? framed.with("Expect", "100-continue") : framed;
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
-        complete.with("Host", "localhost:" + port)
+        complete.with("Host", host)
                 .headers
                 .forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

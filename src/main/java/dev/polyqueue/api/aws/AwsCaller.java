@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws;
 
+import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -114,7 +115,7 @@ public final class AwsCaller implements AwsPrincipal {
     public Map<String, String> requestConditionKeys() {
         Map<String, String> keys = new HashMap<>();
         keys.put("aws:securetransport", Boolean.toString(endpoint().startsWith("https:")));
-        keys.put("aws:sourceip", call.request().remoteHost());
+        keys.put("aws:sourceip", CallerAddress.ofClient(call.request()));
         keys.computeIfAbsent("aws:referer", key -> call.request().header("Referer"));
         keys.computeIfAbsent("aws:useragent", key -> call.request().header("User-Agent"));
         return keys;

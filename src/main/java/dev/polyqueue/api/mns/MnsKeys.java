@@ -77,14 +77,21 @@ public final class MnsKeys implements KeyFormat<String> {
     }
 
     @Override
+    public String accountOf(String id, Environment environment) {
+        return settings(environment).account();
+    }
+
+    @Override
     public List<String> actions() {
         return ACTIONS;
     }
 
     @Override
     public Map<String, Key<String>> inSettings(Environment environment) {
-        return of(Binder.get(environment)
-                .bindOrCreate(MnsSettings.PREFIX, MnsSettings.class)
-                .keys());
+        return of(settings(environment).keys());
+    }
+
+    private static MnsSettings settings(Environment environment) {
+        return Binder.get(environment).bindOrCreate(MnsSettings.PREFIX, MnsSettings.class);
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.dispatch;
 
+import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.platform.tracing.ObservedRequest;
 import dev.polyqueue.platform.tracing.RequestTracer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -66,7 +67,7 @@ final class RequestObserver implements MeterBinder {
         if (outcome == Outcome.DENIED) {
             refusalsByApi
                     .computeIfAbsent(request.api(), api -> new RefusalLog(api, System::nanoTime))
-                    .refused(request.action(), request.request().remoteHost(), String.valueOf(failure.getMessage()));
+                    .refused(request.action(), CallerAddress.ofClient(request.request()), String.valueOf(failure.getMessage()));
         }
     }
 

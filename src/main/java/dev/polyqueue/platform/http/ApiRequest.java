@@ -279,8 +279,8 @@ public final class ApiRequest implements Caller {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /** The IP address of the client, or of the proxy that it uses. */
-    public String remoteHost() {
+    /** The IP address of the client, or of the proxy that it uses. See {@link CallerAddress#ofClient}. */
+    String remoteHost() {
         return remoteHost;
     }
 }

@@ -1,10 +1,12 @@
 package dev.polyqueue.platform.http;
 
+import java.util.regex.Matcher;
+import java.net.InetAddress;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The address at which a caller has reached the server. */
+/** The address at which a caller has reached the server, and the one that it has come from. */
 public final class CallerAddress {
 
     /** A loopback name or address without a port. */
@@ -18,7 +20,26 @@ public final class CallerAddress {
 
     private static final int MAX_BASE_URL_LENGTH = 1_000;
 
+    private static final Pattern ADDRESS_AND_PORT = Pattern.compile("(\\[.*]|[0-9.]+):[^:]*");
+
     private CallerAddress() {}
+
+    /**
+     * The client's IP address, which behind a trusted proxy is the one that the proxy reports. If that is no address,
+     * the result is {@code unknown}, which lies in no network.
+     */
+    public static String ofClient(ApiRequest request) {
+        String reported = request.trustsProxy() ? Forwarded.client(request) : null;
+        if (reported == null) {
+            return request.remoteHost();
+        }
+        Matcher withPort = ADDRESS_AND_PORT.matcher(reported);
+        try {
+            return InetAddress.ofLiteral(withPort.matches() ? withPort.group(1) : reported).getHostAddress();
+        } catch (IllegalArgumentException notAnAddress) {
+            return "unknown";
+        }
+    }
 
     /**
      * Tells why a request must be refused if its address is too long. Lists repeat the address in every entry, so a
@@ -97,6 +118,12 @@ public final class CallerAddress {
                     first(request.header("X-Forwarded-Host")),
                     first(request.header("X-Forwarded-Port")),
                     prefix);
+        }
+
+        static @Nullable String client(ApiRequest request) {
+            String standard = first(request.header("Forwarded"));
+            String client = standard == null ? null : parameter(standard, "for");
+            return client != null ? client : first(request.header("X-Forwarded-For"));
         }
 
         String base(String ownScheme, String ownHost) {

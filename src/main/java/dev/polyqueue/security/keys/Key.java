@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the key's ID in signatures
  * @param secret the secret or public key that verifies signatures
  * @param name the caller's display name; by default the ID
- * @param account the caller's account; null if each request names its own
+ * @param account the caller's account; null if the API's callers have no accounts
  * @param rights the actions and queues that the caller may use
  * @param quota the caller's limits on requests and stored messages
  * @param <S> the type of the secret

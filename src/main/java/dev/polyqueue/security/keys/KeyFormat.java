@@ -50,7 +50,7 @@ public interface KeyFormat<S> {
         return false;
     }
 
-    /** The default account of a key whose entry has none; null if each request names its own. */
+    /** The default account of a key whose entry has none; null if callers have no accounts. */
     default @Nullable String accountOf(String id, Environment environment) {
         return null;
     }

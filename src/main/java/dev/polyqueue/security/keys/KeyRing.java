@@ -96,8 +96,7 @@ public final class KeyRing<S> {
     }
 
     /**
-     * Activates this API's section of the keys file. An entry replaces a key with the same ID from the settings, so
-     * that it can restrict that key.
+     * Activates this API's section of the keys file.
      *
      * @param secrets reads a secret from the named file
      */
@@ -114,15 +113,23 @@ public final class KeyRing<S> {
             return;
         }
         Map<String, Key<S>> inFile = KeyEntry.listOf(format)
-                .read(file, current, entry -> new KeyEntry<>(format, entry, secrets, problems).read(), problems);
+                .read(file, current, entry -> readEntry(entry, secrets, problems), problems);
         Map<String, Key<S>> keys = new HashMap<>(settings);
         inFile.forEach((id, key) -> keys.put(id, defaultAccount.apply(key)));
         current = Map.copyOf(keys);
         required = true;
-        // Forget the replaced keys. Otherwise, removing such an entry would bring the unrestricted key back
-        Map<String, Key<S>> notReplaced = new HashMap<>(settings);
-        notReplaced.keySet().removeAll(inFile.keySet());
-        settings = Map.copyOf(notReplaced);
+    }
+
+    /** Refuses a key that is also in the settings, because removing it from the file would not revoke it. */
+    private @Nullable Key<S> readEntry(Section entry, UnaryOperator<String> secrets, Problems problems) {
+        Key<S> key = new KeyEntry<>(format, entry, secrets, problems).read();
+        if (key != null && settings.containsKey(key.id())) {
+            problems.add(
+                    entry.location(KeyEntry.ID),
+                    "the key " + key.id() + " is also in the settings, where it has all rights. Remove it from the"
+                            + " settings and restart the server, or remove it from this file");
+        }
+        return key;
     }
 
     /** Removes the file's keys that it no longer names, and closes the API unless the file still opens it. */

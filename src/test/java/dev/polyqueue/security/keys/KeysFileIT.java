@@ -366,23 +366,35 @@ class KeysFileIT {
     }
 
     @Test
-    void keysInSettingsAreKeptAndTheFileCanRestrictThem() throws IOException {
-        start(
-                "mns: [{id: A, secret: two, queues: [a]}]",
-                "polyqueue.mns.keys[0].id=A",
-                "polyqueue.mns.keys[0].secret=one",
-                "polyqueue.mns.keys[1].id=B",
-                "polyqueue.mns.keys[1].secret=one");
+    void keysInTheSettingsAndInTheFileWorkSideBySide() throws IOException {
+        start("mns: [{id: A, secret: two}]", "polyqueue.mns.keys[0].id=B", "polyqueue.mns.keys[0].secret=one");
 
         assertThat(keys("mns").find("A").secret()).isEqualTo("two");
-        assertThat(keys("mns").find("A").rights().allowsQueue("b")).isFalse();
         assertThat(keys("mns").find("B").secret()).isEqualTo("one");
 
         write("sqs: []");
         refresh();
-        assertThat(keys("mns").find("A"))
-                .as("without the entry that restricted it")
-                .isNull();
+        assertThat(keys("mns").find("A")).isNull();
+        assertThat(keys("mns").find("B")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sqs, aws", "mns, mns"})
+    void aKeyInBothTheSettingsAndTheFilePreventsTheStart(String section, String provider) {
+        String key = "polyqueue." + provider + ".keys[0]";
+
+        assertThatThrownBy(() -> start(section + ": [{id: A, secret: two}]", key + ".id=A", key + ".secret=one"))
+                .hasMessageContaining("the key A is also in the settings");
+    }
+
+    @Test
+    void aRunningServerRefusesAnEntryForAKeyInTheSettingsAndAppliesTheOthers() throws IOException {
+        start("mns: []", "polyqueue.mns.keys[0].id=A", "polyqueue.mns.keys[0].secret=one");
+
+        write("mns: [{id: A, secret: two}, {id: B, secret: two}]");
+        refresh();
+
+        assertThat(keys("mns").find("A").secret()).isEqualTo("one");
         assertThat(keys("mns").find("B")).isNotNull();
     }
 
