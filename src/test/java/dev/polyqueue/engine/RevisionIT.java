@@ -1,5 +1,6 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,7 +107,7 @@ class RevisionIT {
 
     /** As another node would read it. */
     private Queue stored() {
-        return new QueueCache(server.bean(QueueLoader.class)).find(queue.key()).orElseThrow();
+        return new QueueCache(server.bean(QueueLoader.class), server.bean(DatabaseTimeouts.class)).find(queue.key()).orElseThrow();
     }
 
     /** Lookups detach what they read, which here is the entity that the change has locked. */

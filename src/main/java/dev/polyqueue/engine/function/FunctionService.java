@@ -20,8 +20,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Creates, changes, lists and deletes functions and event source mappings. When a change returns, the listeners of
- * {@link FunctionRegistry} on this server know of it, so it must not be made in a transaction of the caller. Other
- * servers follow within a second.
+ * {@link FunctionRegistry} on this server know of it, so a transaction of the caller must lie within
+ * {@link #asOneChange}. Other servers follow within a second.
  */
 @Service
 public class FunctionService {
@@ -63,6 +63,14 @@ public class FunctionService {
     @Transactional(readOnly = true)
     public Optional<RemoteFunction> findFunction(FunctionKey key) {
         return functions.findById(key).map(FunctionEntity::toFunction);
+    }
+
+    /** Updates the {@link FunctionRegistry} if another server has just changed this function. */
+    public void catchUp(FunctionKey key) {
+        Optional<RemoteFunction> stored = transactions.call(() -> findFunction(key));
+        if (!stored.equals(Optional.ofNullable(registry.current().byKey().get(key)))) {
+            registry.refresh();
+        }
     }
 
     /** Creates the function; empty if the key is taken. */
@@ -172,7 +180,7 @@ public class FunctionService {
 
     /**
      * Runs many changes, and announces them only at the end, because an announcement may visit all functions and
-     * mappings. Each change still has its own transaction.
+     * mappings. Each change has its own transaction, unless the work starts one.
      */
     public void asOneChange(Runnable work) {
         if (unannounced.get() != null) {

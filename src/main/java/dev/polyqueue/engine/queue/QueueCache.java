@@ -1,5 +1,8 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.SharedVersionRead;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.queue.QueueRepository.Keyed;
 import dev.polyqueue.engine.queue.QueueRepository.Listed;
@@ -29,13 +32,15 @@ import org.springframework.stereotype.Component;
 public class QueueCache {
 
     private final QueueLoader loader;
+    private final SharedVersionRead<QueueVersion> versions;
     private final DefinitionCache<QueueKey, Queue> cache = new DefinitionCache<>(QueueCache::newer, QueueCache::weight);
 
     /** By the ordinal of a {@link DeadLetterPolicy}. */
     private final AtomicLongArray changes = new AtomicLongArray(DeadLetterPolicy.values().length);
 
-    public QueueCache(QueueLoader loader) {
+    public QueueCache(QueueLoader loader, DatabaseTimeouts timeouts) {
         this.loader = loader;
+        this.versions = new SharedVersionRead<>(loader::versions, timeouts);
     }
 
     /** Returns the queue if it is cached. Never reads the database. */
@@ -55,9 +60,19 @@ public class QueueCache {
         changes.incrementAndGet(DeadLetterPolicy.of(provider).ordinal());
     }
 
-    /** The queue, from the cache if possible. */
+    /** The queue, from the cache if possible. See {@link CachedCopies} for what happens if that leads to a refusal. */
     public Optional<Queue> find(QueueKey key) {
-        return cache.cached(key).or(() -> cache.load(key, () -> read(key)));
+        Optional<Queue> cached = CachedCopies.areBypassed() ? Optional.empty() : cache.cached(key);
+        cached.ifPresent(queue -> CachedCopies.used(QueueVersion.of(queue), () -> confirm(queue)));
+        return cached.or(() -> cache.load(key, () -> read(key)));
+    }
+
+    private boolean confirm(Queue queue) {
+        boolean current = versions.isCurrent(queue.id(), QueueVersion.of(queue));
+        if (!current) {
+            invalidate(queue);
+        }
+        return current;
     }
 
     /** The queues of a page that still exist, in its order. Reads only those whose version is not cached. */

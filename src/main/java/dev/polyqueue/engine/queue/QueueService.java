@@ -35,7 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
  *
  * <p>Every change first locks the queue's row, so changes to the same queue run one after another. A change takes
  * effect on this server when its transaction commits. Other servers notice it when they are notified, at their next
- * {@link #refresh()}, or when they send a message to the queue.
+ * {@link #refresh()}, or when they send a message to the queue or are about to refuse a request for it.
  */
 @Service
 public class QueueService {
@@ -115,10 +115,8 @@ public class QueueService {
         if (repository.existsByQueueKey(draft.key())) {
             return Optional.empty();
         }
-        Queue created = repository
-                .saveAndFlush(new QueueEntity(
-                        draft, now(draft.key()), clocks.service().now()))
-                .toQueue();
+        Queue created = loader.detach(repository.saveAndFlush(
+                new QueueEntity(draft, now(draft.key()), clocks.service().now())));
         limit.check();
         active.activate(created);
         changes.raise();

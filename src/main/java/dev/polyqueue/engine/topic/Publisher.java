@@ -300,7 +300,7 @@ public final class Publisher {
                 if (queue == null) {
                     addExternal(push);
                 } else {
-                    addToSubscribedQueue(push, attemptRunner.target(push, queue));
+                    addToSubscribedQueue(push, attemptRunner.cachedTarget(push, queue));
                 }
             }
             if (pushes.size() > before) {
@@ -330,6 +330,7 @@ public final class Publisher {
                 addToQueue(push, target.queue(), Result.delivered(push));
                 return;
             }
+            checkAtCommit(target);
             Result result = attemptRunner.failed(push, target.refusal());
             Retry retry = result.retry();
             if (retry != null) {
@@ -339,15 +340,23 @@ public final class Publisher {
             } else if (result.queue() == null) {
                 report(push, result);
             } else {
-                addDeadLetter(push, attemptRunner.deadLetterTarget(push, result.queue()), result);
+                addDeadLetter(push, attemptRunner.cachedDeadLetterTarget(push, result.queue()), result);
             }
         }
 
         private void addDeadLetter(Push push, Target target, Result result) {
             if (target.queue() == null) {
+                checkAtCommit(target);
                 report(push, result.dropped(target.refusal()));
             } else {
                 addToQueue(push, target.queue(), result);
+            }
+        }
+
+        /** A send without messages fails if its queue is outdated, so a cached copy never decides a drop. */
+        private void checkAtCommit(Target target) {
+            if (target.refusedBy() != null) {
+                toQueues.add(new SendRequest(target.refusedBy(), List.of()));
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import java.util.function.Supplier;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Provider;
@@ -35,6 +36,7 @@ final class PushAttemptRunner {
 
     private final PushService store;
     private final QueueService queues;
+    private final TopicCache topics;
     private final MessageService messages;
     private final Map<Provider, PushSender> pushSenders;
     private final List<PushObserver> observers;
@@ -43,11 +45,12 @@ final class PushAttemptRunner {
 
     /**
      * @param pushSenders one for each provider that has topics
-     * @param lookups looks up dead-letter queues, which would block the thread that completes an attempt
+     * @param lookups looks up dead-letter queues and topics, which would block the thread that completes an attempt
      */
     PushAttemptRunner(
             PushService store,
             QueueService queues,
+            TopicCache topics,
             MessageService messages,
             List<PushSender> pushSenders,
             List<PushObserver> observers,
@@ -55,6 +58,7 @@ final class PushAttemptRunner {
             @Qualifier("applicationTaskExecutor") Executor lookups) {
         this.store = store;
         this.queues = queues;
+        this.topics = topics;
         this.messages = messages;
         this.pushSenders = pushSenders.stream()
                 .collect(Collectors.toUnmodifiableMap(PushSender::provider, pushSender -> pushSender));
@@ -103,17 +107,34 @@ final class PushAttemptRunner {
      */
     record Retry(long dueAt, FailureCounts failures) {}
 
-    /** Either a queue that accepts the message, or the reason why there is none. */
-    record Target(@Nullable Queue queue, @Nullable String refusal) {}
+    /**
+     * Either a queue that accepts the message, or the reason why there is none.
+     *
+     * @param refusedBy the copy of the queue that has refused it; null if the queue accepts it or does not exist
+     */
+    record Target(@Nullable Queue queue, @Nullable String refusal, @Nullable Queue refusedBy) {}
 
-    /** Finds the subscribed queue of a push. Blocks for a database round trip if it is not cached. */
-    Target target(Push push, QueueKey key) {
+    /**
+     * Finds the subscribed queue of a push. Blocks for a database round trip if it is not cached. The caller must
+     * confirm a {@link Target#refusedBy}.
+     */
+    Target cachedTarget(Push push, QueueKey key) {
         return find(key, queue -> pushSender(push).refusal(push, queue));
     }
 
-    /** Like {@link #target}, for the dead-letter queue. */
-    Target deadLetterTarget(Push push, QueueKey key) {
+    /** Like {@link #cachedTarget}, for the dead-letter queue. */
+    Target cachedDeadLetterTarget(Push push, QueueKey key) {
         return find(key, queue -> pushSender(push).deadLetterRefusal(push, queue));
+    }
+
+    /** Repeats a lookup that has ended in a refusal, after bringing the cached queue up to date. */
+    private Target confirmed(Supplier<Target> lookup) {
+        Target target = lookup.get();
+        if (target.refusedBy() == null) {
+            return target;
+        }
+        var unused = queues.findCurrent(target.refusedBy().key());
+        return lookup.get();
     }
 
     private Target find(QueueKey key, Function<Queue, Optional<String>> refusal) {
@@ -122,10 +143,11 @@ final class PushAttemptRunner {
             return new Target(
                     null,
                     "the queue %s does not exist in region %s of account %s"
-                            .formatted(key.name(), key.region(), key.account()));
+                            .formatted(key.name(), key.region(), key.account()),
+                    null);
         }
         String reason = refusal.apply(queue).orElse(null);
-        return new Target(reason == null ? queue : null, reason);
+        return reason == null ? new Target(queue, null, null) : new Target(null, reason, queue);
     }
 
     /** See {@link PushSender#awaitsEndpoint}. */
@@ -140,16 +162,27 @@ final class PushAttemptRunner {
 
     /**
      * Attempts a push. A queue does not get the message until the result is {@link #settle settled}. The future never
-     * fails, but the queue lookup blocks like {@link #target} and may throw.
+     * fails, but the queue lookup blocks like {@link #cachedTarget} and may throw.
      */
     CompletableFuture<Result> attempt(Push push) {
+        return attemptAndDecide(push).exceptionally(failure -> {
+            // Only the database could have ended the push. The subscriber is not at fault, so no retry is used up.
+            failureLog.log(failure, "Cannot read the subscription {}", push.subscription().name());
+            Retry retry = new Retry(now(push) + UNAVAILABLE_MILLIS, push.failureCounts());
+            return new Result(Outcome.FAILED, retry, null, "its subscription could not be read from the database");
+        });
+    }
+
+    private CompletableFuture<Result> attemptAndDecide(Push push) {
         if (push.publication().expiresAt() <= now(push)) {
-            return CompletableFuture.completedFuture(failed(push, "the message has expired"));
+            return decide(push, each -> failed(each, "the message has expired"));
         }
         QueueKey queue = push.topic().queueOf(push.subscription());
         if (queue != null) {
-            String refusal = target(push, queue).refusal();
-            return CompletableFuture.completedFuture(refusal == null ? Result.delivered(push) : failed(push, refusal));
+            String refusal = confirmed(() -> cachedTarget(push, queue)).refusal();
+            return refusal == null
+                    ? CompletableFuture.completedFuture(Result.delivered(push))
+                    : decide(push, each -> failed(each, refusal));
         }
         return READY.thenCompose(ready -> pushSender(push).send(push))
                 .exceptionally(failure -> {
@@ -159,12 +192,41 @@ final class PushAttemptRunner {
                             push.subscription().name());
                     return AttemptResult.failed(null);
                 })
-                .thenApply(sent -> switch (sent.status()) {
-                    case ACCEPTED -> new Result(Outcome.DELIVERED, null, null, sent.reason());
-                    case FAILED -> failed(push, sent.reason());
-                    case FAILED_PERMANENTLY -> givenUp(push, sent.reason());
-                    case PROCESSING_FAILED -> processingFailed(push, sent.reason());
+                .thenCompose(sent -> switch (sent.status()) {
+                    case ACCEPTED -> accepted(push, sent.reason());
+                    case FAILED -> decide(push, each -> failed(each, sent.reason()));
+                    case FAILED_PERMANENTLY -> decide(push, each -> givenUp(each, sent.reason()));
+                    case PROCESSING_FAILED -> decide(push, each -> processingFailed(each, sent.reason()));
                 });
+    }
+
+    /** @param whyDiscarded null if the endpoint has got the message. Otherwise a changed subscription may want it */
+    private CompletableFuture<Result> accepted(Push push, @Nullable String whyDiscarded) {
+        CompletableFuture<Result> result =
+                CompletableFuture.completedFuture(new Result(Outcome.DELIVERED, null, null, whyDiscarded));
+        return whyDiscarded == null
+                ? result
+                : withCurrentTopic(push)
+                        .thenCompose(
+                                current -> current.subscription().equals(push.subscription()) ? result : attemptAndDecide(current));
+    }
+
+    /** Gives up only by the current topic, which may have more retries or another dead-letter queue by now. */
+    private CompletableFuture<Result> decide(Push push, Function<Push, Result> rule) {
+        Result result = rule.apply(push);
+        return result.retry() == null
+                ? withCurrentTopic(push).thenApply(rule)
+                : CompletableFuture.completedFuture(result);
+    }
+
+    /** Returns the push as it is if its subscription no longer exists. */
+    private CompletableFuture<Push> withCurrentTopic(Push push) {
+        return CompletableFuture.supplyAsync(
+                () -> topics.findCurrent(push.topic().id())
+                        .flatMap(topic -> topic.subscription(push.subscription().id())
+                                .map(current -> new Push(topic, current, push.publication(), push.failureCounts())))
+                        .orElse(push),
+                lookups);
     }
 
     /** Returns the result of a failed attempt: a retry if one is left and the message lives until then. */
@@ -223,7 +285,9 @@ final class PushAttemptRunner {
 
     private CompletableFuture<Boolean> endIn(QueueKey key, InFlightPush attempt, Result result) {
         Push push = attempt.push();
-        Target target = result.outcome() == Outcome.DEAD_LETTERED ? deadLetterTarget(push, key) : target(push, key);
+        Target target = confirmed(() -> result.outcome() == Outcome.DEAD_LETTERED
+                ? cachedDeadLetterTarget(push, key)
+                : cachedTarget(push, key));
         Queue queue = target.queue();
         if (queue != null) {
             PushSender sender = pushSender(push);

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.transaction.SharedVersionRead;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.concurrent.Locks;
@@ -73,6 +75,7 @@ public class TopicCache {
     }
 
     private final TopicLoader loader;
+    private final SharedVersionRead<TopicVersion> versions;
     private final Duration maxWait;
     private final List<ReentrantLock> locks =
             Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
@@ -85,14 +88,24 @@ public class TopicCache {
 
     TopicCache(TopicLoader loader, DatabaseTimeouts timeouts) {
         this.loader = loader;
+        this.versions = new SharedVersionRead<>(loader::versions, timeouts);
         this.maxWait = timeouts.request();
     }
 
-    /** The topic, without asking the database unless this server has learned of a change. */
+    /** The topic, without asking the database unless this server has learned of a change. See {@link CachedCopies}. */
     Optional<Topic> find(TopicKey key) {
-        return Optional.ofNullable(copies.ids().getIfPresent(key))
-                .flatMap(this::cached)
-                .or(() -> findCurrent(key));
+        Optional<Topic> cached = Optional.ofNullable(copies.ids().getIfPresent(key)).flatMap(this::cached);
+        cached.map(topic -> new TopicVersion(topic.id(), topic.version()))
+                .ifPresent(version -> CachedCopies.used(version, () -> confirm(version)));
+        return cached.or(() -> findCurrent(key));
+    }
+
+    private boolean confirm(TopicVersion version) {
+        boolean current = versions.isCurrent(version.id(), version);
+        if (!current) {
+            changed();
+        }
+        return current;
     }
 
     /** Like {@link #find(TopicKey)}, for the topic of a subscription; empty if either no longer exists. */
@@ -101,12 +114,17 @@ public class TopicCache {
                 topic -> topic.subscription(subscriptionId).isPresent();
         return cached(topicId)
                 .filter(hasSubscription)
-                .or(() -> current(() -> loader.version(topicId)).filter(hasSubscription));
+                .or(() -> findCurrent(topicId).filter(hasSubscription));
     }
 
     /** The topic as it is in the database now. */
     Optional<Topic> findCurrent(TopicKey key) {
         return current(() -> loader.version(key));
+    }
+
+    /** Like {@link #findCurrent(TopicKey)}, by ID. */
+    Optional<Topic> findCurrent(long id) {
+        return current(() -> loader.version(id));
     }
 
     /** The topic in this version or a later one; empty if it had to be read and no longer exists. */

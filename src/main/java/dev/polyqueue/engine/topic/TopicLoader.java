@@ -42,6 +42,12 @@ class TopicLoader {
         return topics.findVersion(id);
     }
 
+    /** The current versions of those of the topics that still exist. */
+    @Transactional(readOnly = true)
+    Set<TopicVersion> versions(List<Long> ids) {
+        return topics.findVersions(ids);
+    }
+
     /**
      * Reads a topic. Its version is read first, so a change that the later statements miss has a higher one.
      *

@@ -74,6 +74,9 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
     @Query("select t.id, t.version from TopicEntity t where t.id = :id")
     Optional<TopicVersion> findVersion(long id);
 
+    @Query("select t.id, t.version from TopicEntity t where t.id in :ids")
+    Set<TopicVersion> findVersions(List<Long> ids);
+
     @Query("""
             select t.id, t.version from TopicEntity t
             where (:anyAccount = true or t.account in :accounts) and locate(upper(:part), upper(t.name)) > 0

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.dispatch;
 
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.TreeBudget;
@@ -110,8 +111,12 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 return CompletableFuture.completedFuture(admit(direct.call()));
             }
             return result instanceof Callable<?> call
-                    ? pools.apply(this).submit(TreeBudget.propagateTo(() -> admit(call.call())))
+                    ? pools.apply(this).submit(TreeBudget.propagateTo(() -> admit(callInPool(call))))
                     : admit(result);
+        }
+
+        protected @Nullable Object callInPool(Callable<?> call) throws Exception {
+            return call.call();
         }
 
         /**
@@ -145,7 +150,8 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             }
             container.setRequestHandled(true);
             try {
-                responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
+                Object result = CachedCopies.repeatIfOutdated(() -> invokeForRequest(request, container, provided));
+                responder.respond(current, future(result), getResponseStatus());
             } catch (Exception | Error failure) {
                 if (faults != null) {
                     // Looks up the queue for the journal now, because other threads must not block for it
@@ -163,10 +169,23 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                     : faults.run(Objects.requireNonNull(call), executor, () -> invokeMethod(arguments));
         }
 
+        @Override
+        protected @Nullable Object callInPool(Callable<?> pooled) throws Exception {
+            return CachedCopies.repeatIfOutdated(pooled);
+        }
+
+        /** A future that fails later is not repeated, because its request may have changed something. */
         private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {
+            CallEntries entries = Objects.requireNonNull(call).notes().entries();
+            entries.forgetOutcome();
             try {
-                return future(super.doInvoke(arguments));
+                Object result = super.doInvoke(arguments);
+                if (entries.haveAllFailed()) { // a send of any of them would have checked the queue
+                    CachedCopies.confirm();
+                }
+                return future(result);
             } catch (Exception failure) {
+                CachedCopies.confirmIfRefusal(failure);
                 return CompletableFuture.failedFuture(failure);
             }
         }

@@ -39,6 +39,18 @@ public final class CallEntries {
         count = entries;
     }
 
+    /** Whether this is a batch that has ended, and none of its entries has succeeded. */
+    boolean haveAllFailed() {
+        Integer entries = count;
+        return entries != null && entries > 0 && failures.size() == entries;
+    }
+
+    /** Undoes {@link #completed}, for a call that is repeated. */
+    void forgetOutcome() {
+        count = null;
+        failures = List.of();
+    }
+
     /** Reports the messages that a receive returns, also if there are none. */
     public void received(List<Delivery> messages) {
         deliveries = messages;

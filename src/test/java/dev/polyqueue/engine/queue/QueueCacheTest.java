@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.testing.Patience;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -29,7 +31,7 @@ class QueueCacheTest {
     /** Finds no queue unless told otherwise, so that what is found was cached. */
     private final QueueLoader store = mock(QueueLoader.class);
 
-    private final QueueCache known = new QueueCache(store);
+    private final QueueCache known = new QueueCache(store, new DatabaseTimeouts(Patience.TIMEOUT, Patience.TIMEOUT, Patience.TIMEOUT));
 
     private static Queue version(long number) {
         return new Queue(1, KEY, QueueKind.STANDARD, QUEUE.definition(), List.of(), 0, 0, number);

@@ -109,13 +109,14 @@ public final class QueueCatalog {
 
     /**
      * Like {@link #find}, but requires the account, because the only queue with that name may belong to someone else.
+     * Sees at once what another server has changed.
      */
     public Queue findToChange(QueueReference reference) {
         if (reference.account() == null) {
             throw new InvalidRequestException("Also specify the queue's account, such as account="
                     + find(reference).account());
         }
-        return find(reference);
+        return queues.findCurrent(find(reference).key()).orElseGet(() -> find(reference));
     }
 
     private Queue findByName(QueueReference reference) {

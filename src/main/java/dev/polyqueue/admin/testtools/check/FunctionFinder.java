@@ -71,10 +71,11 @@ final class FunctionFinder {
             return null;
         }
         String functionName = ids.nameOf(name, Kind.FUNCTION);
-        FunctionKey function = registry.current().byKey().keySet().stream()
-                .filter(key -> accounts.contains(key.account()) && key.name().equals(functionName))
-                .filter(key -> region == null || key.region().equals(region))
-                .min(Comparator.comparing(FunctionKey::region))
+        FunctionKey function = known(accounts, functionName, region)
+                .or(() -> {
+                    registry.refresh(); // another server may have just declared it
+                    return known(accounts, functionName, region);
+                })
                 .orElse(null);
         if (function != null) {
             return function;
@@ -87,6 +88,13 @@ final class FunctionFinder {
             throw unknownFunction(accounts, name, ids);
         }
         return null;
+    }
+
+    private Optional<FunctionKey> known(Set<String> accounts, String name, @Nullable String region) {
+        return registry.current().byKey().keySet().stream()
+                .filter(key -> accounts.contains(key.account()) && key.name().equals(name))
+                .filter(key -> region == null || key.region().equals(region))
+                .min(Comparator.comparing(FunctionKey::region));
     }
 
     /** Finds a template's function by its logical ID or name, or fails with {@link CheckFailedException}. */

@@ -116,6 +116,7 @@ class MnsReceiptProcessor {
             List<T> items,
             Function<T, Receipt> receipt,
             BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {
+        items.forEach(item -> messages.confirmQueueFor(queue, receipt.apply(item)));
         long now = clocks.now(queue.account());
         CompletableFuture<List<Settled>> first = operation.apply(items, ReceiptRule.ONCE);
         if (strict) {

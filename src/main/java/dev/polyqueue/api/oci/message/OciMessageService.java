@@ -190,12 +190,13 @@ class OciMessageService {
 
     /** @throws OciException if the receipt was not issued by this consumer group of this queue */
     private Receipt decode(OciConsumerGroup source, String text) {
-        return handleCodec
-                .decode(text)
-                .filter(receipt -> receipt.queueId() == source.engineQueue().id()
-                        && receipt.consumerGroupId()
-                                == source.engineConsumerGroup().id())
-                .orElseThrow(OciMessageService::unknownReceipt);
+        Receipt receipt = handleCodec.decode(text).orElseThrow(OciMessageService::unknownReceipt);
+        messages.confirmQueueFor(source.engineQueue(), receipt);
+        if (receipt.queueId() != source.engineQueue().id()
+                || receipt.consumerGroupId() != source.engineConsumerGroup().id()) {
+            throw unknownReceipt();
+        }
+        return receipt;
     }
 
     private static OciException unknownReceipt() {

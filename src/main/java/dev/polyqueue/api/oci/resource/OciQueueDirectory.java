@@ -73,8 +73,6 @@ public class OciQueueDirectory {
         OciQueue queue = openQueue(queueId, caller);
         queue.checkMayNameConsumerGroup(consumerGroupId);
         OciConsumerGroup consumerGroup = findConsumerGroupOf(queue, consumerGroupId)
-                .or(() -> queues.findAgain(queue.engineQueue()) // another server may have just created it
-                        .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
         caller.recordConsumerGroup(
                 consumerGroup.displayName(), consumerGroup.queue().hasSeveralGroups());

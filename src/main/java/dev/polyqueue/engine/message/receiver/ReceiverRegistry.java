@@ -278,8 +278,17 @@ public final class ReceiverRegistry implements QueueListener {
     public void someChanged() {
         all().map(WaitList::queue)
                 .forEach(known -> queues.find(known.key())
-                        .filter(current -> current.id() == known.id())
-                        .ifPresentOrElse(current -> changedSince(known, current), () -> deleted(known)));
+                        .ifPresentOrElse(current -> changedOrReplaced(known, current), () -> deleted(known)));
+    }
+
+    /** A receiver may have asked for the new queue, and been given the cached old one, so it must not fail. */
+    private void changedOrReplaced(Queue known, Queue current) {
+        if (current.id() == known.id()) {
+            changedSince(known, current);
+        } else {
+            listsOf(known.id()).forEach(WaitList::endAllWaits);
+            deleted(known);
+        }
     }
 
     private void changedSince(Queue known, Queue current) {

@@ -468,6 +468,11 @@ final class WaitList {
         answerEmpty(removeReceivers(receiver -> mayEnd(receiver) && hasLeft(receiver)));
     }
 
+    /** Gives all receivers an empty answer. A running claim finds them gone. */
+    void endAllWaits() {
+        answerEmpty(removeReceivers(receiver -> true));
+    }
+
     /** Fails all receivers, because the queue or the consumer group no longer exists, and cancels the alarms. */
     void close() {
         removeReceivers(receiver -> true)

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.service;
 
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.ChannelBusyException;
 import dev.polyqueue.engine.EngineException;
@@ -319,6 +320,17 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                     .map(item -> isCurrent(queue, receipt.apply(item), sentAfter) ? results.next() : Settled.GONE)
                     .toList();
         });
+    }
+
+    /**
+     * Must precede the use of a client's receipt, which may stem from a newer version of the queue than this server
+     * has cached. If the given copy would refuse or ignore the receipt, blocks to {@linkplain CachedCopies#confirm
+     * confirm} it.
+     */
+    public void confirmQueueFor(Queue queue, Receipt receipt) {
+        if (!isCurrent(queue, receipt, queue.expiredUntil(clocks.now(queue.account())))) {
+            CachedCopies.confirm();
+        }
     }
 
     private static boolean isCurrent(Queue queue, Receipt receipt, long sentAfter) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.receiver;
 
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
@@ -63,7 +64,7 @@ class WaitListTest {
     private final ClockRegistry clocks = new ClockRegistry(clock);
     private final InMemoryMessageStore store = new InMemoryMessageStore(clock);
     private final QueueLoader queueStore = mock(QueueLoader.class);
-    private final QueueCache queues = new QueueCache(queueStore);
+    private final QueueCache queues = new QueueCache(queueStore, new DatabaseTimeouts(Patience.TIMEOUT, Patience.TIMEOUT, Patience.TIMEOUT));
     private final ReceiverRegistry receivers = new ReceiverRegistry(
             store, store, queues, WakeupNotifier.NONE, clock.alarms(), clocks, new MessageObserver() {});
     private final MessageService messages = new MessageService(
@@ -726,6 +727,18 @@ class WaitListTest {
 
             receivers.someChanged();
             assertThat(failure(waiting)).isInstanceOf(QueueNotFoundException.class);
+        }
+
+        @Test
+        void receiversDoNotFailIfAnotherNodeHasCreatedTheirQueueAnew() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            Queue successor = new Queue(
+                    queue.id() + 1, queue.key(), queue.kind(), queue.definition(), List.of(consumerGroup(11)), 0, 0, 1);
+            when(queueStore.find(any())).thenReturn(Optional.of(successor));
+
+            receivers.someChanged();
+            assertThat(bodies(waiting)).isEmpty();
         }
 
         @Test

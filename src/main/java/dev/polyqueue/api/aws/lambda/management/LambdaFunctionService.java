@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.management;
 
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
@@ -37,6 +38,7 @@ class LambdaFunctionService {
     private final MappingService mappings;
     private final CreatedFunctionService created;
     private final FunctionRegistry declared;
+    private final FunctionService stored;
     private final EndpointResolver endpoints;
     private final LambdaAccessControl access;
 
@@ -44,11 +46,13 @@ class LambdaFunctionService {
             MappingService mappings,
             CreatedFunctionService created,
             FunctionRegistry declared,
+            FunctionService stored,
             EndpointResolver endpoints,
             LambdaAccessControl access) {
         this.mappings = mappings;
         this.created = created;
         this.declared = declared;
+        this.stored = stored;
         this.endpoints = endpoints;
         this.access = access;
     }
@@ -127,7 +131,10 @@ class LambdaFunctionService {
     }
 
     private Endpoint endpoint(FunctionArn function, LambdaError ifNone) {
-        return endpoints.find(function.key()).orElseThrow(() -> ifNone.exception(function.name()));
+        return endpoints.find(function.key()).or(() -> {
+            stored.catchUp(function.key());
+            return endpoints.find(function.key());
+        }).orElseThrow(() -> ifNone.exception(function.name()));
     }
 
     private FunctionArn function(@Nullable String name, AwsCaller caller) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
@@ -59,6 +60,7 @@ final class Poller {
      */
     record Services(
             QueueService queues,
+            FunctionService functions,
             MappingGuard guard,
             MessageService messages,
             SqsReceiptCodec receipts,
@@ -247,12 +249,31 @@ final class Poller {
     }
 
     private void hold(BatchReader.Received received) {
-        Stream.of(received.accepted(), received.refused(), received.undecided())
+        List<HeldMessage> all = Stream.of(received.accepted(), received.refused(), received.undecided())
                 .flatMap(List::stream)
-                .forEach(leases::add);
+                .toList();
+        all.forEach(leases::add);
+        if (!received.refused().isEmpty() && !hasCurrentFilters()) {
+            leases.release(all); // all of them, or a FIFO message could overtake another
+            pause(); // until this server has learned of the change
+            return;
+        }
         reporter.received(received.deliveries());
         next.add(received.accepted());
         outcomeHandler.settle(received);
+    }
+
+    /** Asks the database, because a filter deletes messages, and another server may have just changed it. */
+    private boolean hasCurrentFilters() {
+        try {
+            return services.functions()
+                    .findMapping(trigger.mapping().id())
+                    .filter(stored -> stored.definition().filters().equals(definition().filters()))
+                    .isPresent();
+        } catch (RuntimeException failure) {
+            failures.log(failure, "{} cannot check its filters", MappingReporter.describe(trigger.mapping()));
+            return false;
+        }
     }
 
     private void dropOrReleaseWaiting(@Nullable Queue queue) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
@@ -86,6 +87,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
             EndpointResolver endpoints,
             ReceiverRegistry receivers,
             QueueService queues,
+            FunctionService functions,
             MappingGuard guard,
             MessageService messages,
             SqsReceiptCodec receiptCodec,
@@ -110,6 +112,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
         executor.allowCoreThreadTimeOut(true);
         this.services = new Poller.Services(
                 queues,
+                functions,
                 guard,
                 messages,
                 receiptCodec,

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptHandleCodec;
@@ -12,14 +13,17 @@ import org.springframework.stereotype.Component;
 public class SqsReceiptCodec {
 
     private final ReceiptHandleCodec handleCodec;
+    private final MessageService messages;
 
-    SqsReceiptCodec(ReceiptHandleCodec handleCodec) {
+    SqsReceiptCodec(ReceiptHandleCodec handleCodec, MessageService messages) {
         this.handleCodec = handleCodec;
+        this.messages = messages;
     }
 
     /** Decodes a receipt handle, which must belong to this queue. */
     Receipt read(Queue queue, String handle) {
         Receipt receipt = handleCodec.decodeHex(handle).orElseThrow(() -> SqsError.RECEIPT_HANDLE.exception(handle));
+        messages.confirmQueueFor(queue, receipt);
         if (receipt.queueId() != queue.id()) {
             throw SqsError.RECEIPT_HANDLE_OF_OTHER_QUEUE.exception(handle);
         }
