@@ -1,5 +1,13 @@
 package dev.polyqueue.resilience;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.admin.testtools.CreatedAccount;
 import static dev.polyqueue.resilience.RawCalls.MAPPINGS;
 import static dev.polyqueue.resilience.RawCalls.element;
 import static dev.polyqueue.resilience.RawCalls.ok;
@@ -138,11 +146,86 @@ class DefinitionLimitIT {
                         calls.post("/_polyqueue/accounts/default", "").PUT(BodyPublishers.ofString(upload)),
                         400,
                         "LimitExceeded");
+                assertThat(Http.send(find).body()).as("after a refusal").contains("NonExistentQueue");
+                ok(calls.post("/_polyqueue/accounts/default", "").PUT(BodyPublishers.ofString("{}")));
                 delete.run();
             });
         } finally {
             files.forgetLeaseFiles();
         }
+    }
+
+    @Test
+    void anAccountThatDoesNotFitLeavesNothingAndBlocksNoOther() {
+        long before = storedBytes();
+        long accounts = count("test_account");
+
+        withRoomFor(100_000, () -> {
+            refused(calls.post("/_polyqueue/accounts", CreatedAccount.body(queues(121))), 400, "LimitExceeded");
+            assertThat(count("queue WHERE name LIKE 'part-%'")).isZero();
+            assertThat(count("test_account")).isEqualTo(accounts);
+
+            try (CreatedAccount account = CreatedAccount.on(server, queues(60))) {
+                assertThat(account.queues()).hasSize(60);
+                ok(calls.request("/_polyqueue/accounts/" + account.tools.number).DELETE());
+            }
+        });
+
+        assertThat(storedBytes()).isEqualTo(before);
+        assertThat(count("test_account")).isEqualTo(accounts);
+    }
+
+    /** What others can see while the server is halfway is what would remain if it were killed then. */
+    @Test
+    void noPartOfAnAccountIsCommittedBeforeAllOfIt() {
+        String file = """
+                sqs: {queues: [{name: halfway}]}
+                oci: {queues: [{displayName: halfway, compartmentId: c}]}
+                mns: {queues: [{name: halfway}]}
+                lambda: {functions: [{name: halfway}]}""";
+        List<String> tables = List.of("test_account", "queue", "work_request", "remote_function");
+        List<Long> before = tables.stream().map(this::count).toList();
+
+        try (HeldLock last = new HeldLock(server.database(), "LOCK TABLE remote_function IN SHARE MODE")) {
+            CompletableFuture<CreatedAccount> created = last.block(() -> CreatedAccount.on(server, file));
+            assertThat(tables).map(this::count).isEqualTo(before);
+
+            last.commit();
+            try (CreatedAccount account = Background.result("the account", created)) {
+                assertThat(account.queues()).hasSize(3);
+                assertThat(server.bean(FunctionRegistry.class).current().byKey().keySet())
+                        .anyMatch(function -> function.account().equals(account.tools.number));
+            }
+        }
+    }
+
+    @Test
+    void aRefusedDeclarationChangesNothingInAnExistingAccount() {
+        try (CreatedAccount account = CreatedAccount.on(server, "sqs: {queues: [{name: part-0}]}")) {
+            String timeout = "GetQueueAttributes&AttributeName.1=VisibilityTimeout&QueueUrl=" + account.url("part-0");
+            HttpRequest.Builder declare = calls.post("/_polyqueue/accounts/" + account.tools.number, "")
+                    .PUT(BodyPublishers.ofString(CreatedAccount.body(queues(20))));
+
+            withRoomFor(10_000, () -> refused(declare, 400, "LimitExceeded"));
+            assertThat(account.queues()).containsExactly("SQS part-0");
+            assertThat(element(calls.sqs(timeout), "Value")).isEqualTo("30");
+
+            ok(declare);
+            assertThat(account.queues()).hasSize(20);
+            assertThat(element(calls.sqs(timeout), "Value")).isEqualTo("7");
+            ok(calls.request("/_polyqueue/accounts/" + account.tools.number).DELETE());
+        }
+    }
+
+    private static String queues(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "{name: part-" + i + ", VisibilityTimeout: 7}")
+                .collect(Collectors.joining(", ", "sqs: {queues: [", "]}"));
+    }
+
+    private long count(String rows) {
+        return Objects.requireNonNull(
+                server.database().jdbc().queryForObject("SELECT count(*) FROM " + rows, Long.class));
     }
 
     @Test
@@ -205,12 +288,20 @@ class DefinitionLimitIT {
 
     /** As after an upgrade, or a restart with a smaller heap. */
     private void aboveTheLimit(Runnable action) {
+        withMoreBytes(1L << 40, action);
+    }
+
+    private void withRoomFor(long bytes, Runnable action) {
+        withMoreBytes(server.bean(PolyqueueSettings.class).definitionLimitBytes() - storedBytes() - bytes, action);
+    }
+
+    private void withMoreBytes(long bytes, Runnable action) {
         String add = "UPDATE definition_size SET bytes = bytes + ? WHERE id = 1";
-        server.database().jdbc().update(add, 1L << 40);
+        server.database().jdbc().update(add, bytes);
         try {
             action.run();
         } finally {
-            server.database().jdbc().update(add, -(1L << 40));
+            server.database().jdbc().update(add, -bytes);
         }
     }
 

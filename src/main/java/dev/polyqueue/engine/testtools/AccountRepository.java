@@ -94,6 +94,7 @@ class AccountRepository {
     private static final String DELETE_REST = """
             DELETE FROM work_request WHERE account = :account;
             DELETE FROM created_function WHERE account = :account;
+            DELETE FROM test_account WHERE account = :account;
             DELETE FROM account_attributes WHERE account = :account
             """;
 
@@ -117,7 +118,7 @@ class AccountRepository {
         this.clocks = clocks;
     }
 
-    /** Deletes an account's queues, topics, functions, mappings, tasks, work requests and attributes. */
+    /** Deletes an account's queues, topics, functions, mappings, tasks, work requests, attributes and queue file. */
     void delete(String account) {
         long since = clocks.service().now();
         discardPushes(account);

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 import java.util.Collection;
@@ -22,15 +24,19 @@ public class TestAccountService {
     }
 
     /**
-     * Registers an account, or replaces its queue file.
+     * Registers an account or replaces its queue file, and applies that file, all in one transaction. The account's row
+     * is locked first, so that simultaneous declarations take turns.
      *
      * @param queues the texts of its queue files, as a JSON array
      * @param templateResources what tests can ask about the template that the file was converted from, in JSON
      * @param temporary whether the account is deleted once it is no longer used; ignored if it is already registered
+     * @param apply creates and changes the account's resources. May be called more than once
      */
-    public void declare(String account, String queues, String templateResources, boolean temporary) {
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public void declare(String account, String queues, String templateResources, boolean temporary, Runnable apply) {
         repository.declare(
                 account, queues, templateResources, temporary, clocks.service().now());
+        CachedCopies.bypass(apply);
     }
 
     /** Returns the text of the account's queue file; empty if the account is not registered. */

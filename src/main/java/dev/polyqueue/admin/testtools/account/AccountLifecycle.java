@@ -15,7 +15,6 @@ import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
-import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.Upload;
 import java.security.SecureRandom;
@@ -87,15 +86,7 @@ final class AccountLifecycle {
         TestAccounts account =
                 new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
         journal.reset(account.names()); // earlier requests to the default account are not this test's
-        return database.call(() -> {
-            try {
-                return new Declared(account, provisioner.declare(account, queueFile, true));
-            } catch (InvalidRequestException invalid) {
-                store.delete(account.name());
-                provisioner.forget(account);
-                throw invalid;
-            }
-        });
+        return database.call(() -> new Declared(account, provisioner.declare(account, queueFile, true)));
     }
 
     /** Applies a queue file to existing accounts. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.account;
 
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.engine.testtools.TestAccountService;
@@ -37,15 +38,17 @@ public final class AccountProvisioner {
 
     private final DeclaredQueues files;
     private final TestAccountService store;
+    private final FunctionService functions;
 
-    AccountProvisioner(DeclaredQueues files, TestAccountService store) {
+    AccountProvisioner(DeclaredQueues files, TestAccountService store, FunctionService functions) {
         this.files = files;
         this.store = store;
+        this.functions = functions;
     }
 
     /**
      * Creates the queues of the server's files, and applies the given queue file, which replaces the accounts' previous
-     * one.
+     * one. It is one transaction, so that no failure leaves part of an account.
      *
      * @param temporary whether a new account is deleted once it is no longer used
      * @return the templates among all these files
@@ -63,10 +66,6 @@ public final class AccountProvisioner {
         });
         String text = queueFiles(file, own);
         String resources = json(file, MAX_RESOURCES_CHARS, own.resources());
-        if (temporary) {
-            store.declare(
-                    accounts.name(), text, resources, true); // first, so that it is cleaned up even if the rest fails
-        }
         Contents ofServer = files.ofServer(mapping(accounts));
         List<Declarations> missing = new ArrayList<>(ofServer.declarations());
         // Copies count against the definition limit, because callers choose how many accounts get one
@@ -74,11 +73,10 @@ public final class AccountProvisioner {
         if (!accounts.isDefault()) {
             missing.addAll(originals);
         }
-        files.createMissing(missing, originals);
-        files.apply(own.declarations());
-        if (!temporary) {
-            store.declare(accounts.name(), text, resources, false);
-        }
+        functions.asOneChange(() -> store.declare(accounts.name(), text, resources, temporary, () -> {
+            files.createMissing(missing, originals);
+            files.apply(own.declarations());
+        }));
         return Stream.concat(ofServer.templates().stream(), own.templates().stream())
                 .toList();
     }
@@ -134,9 +132,8 @@ public final class AccountProvisioner {
         files.createMissing(declared, originals);
     }
 
-    /** Removes the queue files that tests have declared for the accounts. */
+    /** Removes the queue file that tests have declared for all default accounts. An account's own goes with it. */
     void forget(TestAccounts accounts) {
-        accounts.names().forEach(store::remove);
         if (accounts.isDefault()) {
             store.remove(TestAccounts.DEFAULT);
         }
