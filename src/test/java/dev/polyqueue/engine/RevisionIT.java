@@ -1,6 +1,5 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -107,7 +107,9 @@ class RevisionIT {
 
     /** As another node would read it. */
     private Queue stored() {
-        return new QueueCache(server.bean(QueueLoader.class), server.bean(DatabaseTimeouts.class)).find(queue.key()).orElseThrow();
+        return new QueueCache(server.bean(QueueLoader.class), server.bean(DatabaseTimeouts.class))
+                .find(queue.key())
+                .orElseThrow();
     }
 
     /** Lookups detach what they read, which here is the entity that the change has locked. */

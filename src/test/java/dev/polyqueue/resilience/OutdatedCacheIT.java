@@ -68,7 +68,8 @@ class OutdatedCacheIT {
 
     /** Stops the second server's jobs, and holds the lock that its handling of notifications needs. */
     private static void unannounced(Runnable requests) {
-        Object refreshLock = AopTestUtils.getUltimateTargetObject(ServerPair.second().bean(QueueService.class));
+        Object refreshLock =
+                AopTestUtils.getUltimateTargetObject(ServerPair.second().bean(QueueService.class));
         ServerPair.second().withoutJobs(() -> {
             synchronized (refreshLock) {
                 requests.run();
@@ -337,7 +338,9 @@ class OutdatedCacheIT {
                     .formatted(endpoint.url()));
             String mapping = StringUtils.substringBetween(
                     ok(lambda(rawOutdated.post(MAPPINGS, """
-                            {"FunctionName": "f", "EventSourceArn": "arn:aws:sqs:us-east-1:%s:filtered", %s}""".formatted(account, filter.formatted("before"))))), "\"UUID\":\"", "\"");
+                            {"FunctionName": "f", "EventSourceArn": "arn:aws:sqs:us-east-1:%s:filtered", %s}""".formatted(account, filter.formatted("before"))))),
+                    "\"UUID\":\"",
+                    "\"");
 
             unannounced(() -> {
                 ok(lambda(rawChanger.post(MAPPINGS + "/" + mapping, ""))
@@ -364,7 +367,9 @@ class OutdatedCacheIT {
     }
 
     private void declare(String file) {
-        ok(rawChanger.post("/_polyqueue/accounts/" + account, "").PUT(BodyPublishers.ofString(CreatedAccount.body(file))));
+        ok(rawChanger
+                .post("/_polyqueue/accounts/" + account, "")
+                .PUT(BodyPublishers.ofString(CreatedAccount.body(file))));
     }
 
     private void set(String queue, Map<String, String> attributes) {

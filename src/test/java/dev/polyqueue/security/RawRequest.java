@@ -79,9 +79,7 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
                 : with("Content-Length", Integer.toString(body.length()));
         RawRequest complete = late ? framed.with("Expect", "100-continue") : framed;
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
-        complete.with("Host", host)
-                .headers
-                .forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        complete.with("Host", host).headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws;
 
-import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.platform.dispatch.CallEntries;
 import dev.polyqueue.platform.dispatch.MessageRelease;
+import dev.polyqueue.platform.http.CallerAddress;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings {@code polyqueue.mns.*}.
  *
- * @param account the account for keys that name none, and for requests whose host name does not include one. A host name that starts with
- *     {@code <account>.mns.<region>.} includes both the account and the region
+ * @param account the account for keys that name none, and for requests whose host name does not include one. A host
+ *     name that starts with {@code <account>.mns.<region>.} includes both the account and the region
  * @param region the region for requests whose host name does not include one
  * @param publicBaseUrl the base URL for the URLs in responses, such as {@code https://queues.example/path}. Defaults to
  *     the address that the request was sent to

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.SharedVersionRead;
-import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.queue.QueueRepository.Keyed;
 import dev.polyqueue.engine.queue.QueueRepository.Listed;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DefinitionCache;
 import dev.polyqueue.engine.transaction.DefinitionWeights;
+import dev.polyqueue.engine.transaction.SharedVersionRead;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.HashMap;

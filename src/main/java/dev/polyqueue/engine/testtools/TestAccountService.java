@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.CachedCopies;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import java.util.function.Supplier;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Provider;
@@ -19,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -112,7 +112,10 @@ final class PushAttemptRunner {
      *
      * @param refusedBy the copy of the queue that has refused it; null if the queue accepts it or does not exist
      */
-    record Target(@Nullable Queue queue, @Nullable String refusal, @Nullable Queue refusedBy) {}
+    record Target(
+            @Nullable Queue queue,
+            @Nullable String refusal,
+            @Nullable Queue refusedBy) {}
 
     /**
      * Finds the subscribed queue of a push. Blocks for a database round trip if it is not cached. The caller must
@@ -167,7 +170,10 @@ final class PushAttemptRunner {
     CompletableFuture<Result> attempt(Push push) {
         return attemptAndDecide(push).exceptionally(failure -> {
             // Only the database could have ended the push. The subscriber is not at fault, so no retry is used up.
-            failureLog.log(failure, "Cannot read the subscription {}", push.subscription().name());
+            failureLog.log(
+                    failure,
+                    "Cannot read the subscription {}",
+                    push.subscription().name());
             Retry retry = new Retry(now(push) + UNAVAILABLE_MILLIS, push.failureCounts());
             return new Result(Outcome.FAILED, retry, null, "its subscription could not be read from the database");
         });
@@ -207,8 +213,9 @@ final class PushAttemptRunner {
         return whyDiscarded == null
                 ? result
                 : withCurrentTopic(push)
-                        .thenCompose(
-                                current -> current.subscription().equals(push.subscription()) ? result : attemptAndDecide(current));
+                        .thenCompose(current -> current.subscription().equals(push.subscription())
+                                ? result
+                                : attemptAndDecide(current));
     }
 
     /** Gives up only by the current topic, which may have more retries or another dead-letter queue by now. */

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.transaction.SharedVersionRead;
-import dev.polyqueue.engine.transaction.CachedCopies;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DefinitionWeights;
+import dev.polyqueue.engine.transaction.SharedVersionRead;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +94,8 @@ public class TopicCache {
 
     /** The topic, without asking the database unless this server has learned of a change. See {@link CachedCopies}. */
     Optional<Topic> find(TopicKey key) {
-        Optional<Topic> cached = Optional.ofNullable(copies.ids().getIfPresent(key)).flatMap(this::cached);
+        Optional<Topic> cached =
+                Optional.ofNullable(copies.ids().getIfPresent(key)).flatMap(this::cached);
         cached.map(topic -> new TopicVersion(topic.id(), topic.version()))
                 .ifPresent(version -> CachedCopies.used(version, () -> confirm(version)));
         return cached.or(() -> findCurrent(key));

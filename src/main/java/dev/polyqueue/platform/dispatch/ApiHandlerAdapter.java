@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.dispatch;
 
-import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.TreeBudget;
 import java.util.ArrayList;

@@ -67,7 +67,10 @@ final class RequestObserver implements MeterBinder {
         if (outcome == Outcome.DENIED) {
             refusalsByApi
                     .computeIfAbsent(request.api(), api -> new RefusalLog(api, System::nanoTime))
-                    .refused(request.action(), CallerAddress.ofClient(request.request()), String.valueOf(failure.getMessage()));
+                    .refused(
+                            request.action(),
+                            CallerAddress.ofClient(request.request()),
+                            String.valueOf(failure.getMessage()));
         }
     }
 

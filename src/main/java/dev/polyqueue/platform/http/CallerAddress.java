@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.http;
 
-import java.util.regex.Matcher;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,8 @@ public final class CallerAddress {
         }
         Matcher withPort = ADDRESS_AND_PORT.matcher(reported);
         try {
-            return InetAddress.ofLiteral(withPort.matches() ? withPort.group(1) : reported).getHostAddress();
+            return InetAddress.ofLiteral(withPort.matches() ? withPort.group(1) : reported)
+                    .getHostAddress();
         } catch (IllegalArgumentException notAnAddress) {
             return "unknown";
         }

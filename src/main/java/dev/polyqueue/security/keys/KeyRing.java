@@ -112,8 +112,8 @@ public final class KeyRing<S> {
             current = settings;
             return;
         }
-        Map<String, Key<S>> inFile = KeyEntry.listOf(format)
-                .read(file, current, entry -> readEntry(entry, secrets, problems), problems);
+        Map<String, Key<S>> inFile =
+                KeyEntry.listOf(format).read(file, current, entry -> readEntry(entry, secrets, problems), problems);
         Map<String, Key<S>> keys = new HashMap<>(settings);
         inFile.forEach((id, key) -> keys.put(id, defaultAccount.apply(key)));
         current = Map.copyOf(keys);

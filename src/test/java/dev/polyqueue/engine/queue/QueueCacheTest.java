@@ -1,13 +1,13 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.testing.Patience;
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.PlainQueue;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,8 @@ class QueueCacheTest {
     /** Finds no queue unless told otherwise, so that what is found was cached. */
     private final QueueLoader store = mock(QueueLoader.class);
 
-    private final QueueCache known = new QueueCache(store, new DatabaseTimeouts(Patience.TIMEOUT, Patience.TIMEOUT, Patience.TIMEOUT));
+    private final QueueCache known =
+            new QueueCache(store, new DatabaseTimeouts(Patience.TIMEOUT, Patience.TIMEOUT, Patience.TIMEOUT));
 
     private static Queue version(long number) {
         return new Queue(1, KEY, QueueKind.STANDARD, QUEUE.definition(), List.of(), 0, 0, number);

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.account;
 
-import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.testtools.TestAccountService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.JsonSize;

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.service;
 
-import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.ChannelBusyException;
 import dev.polyqueue.engine.EngineException;
@@ -34,6 +33,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.ArrayList;
 import java.util.Iterator;

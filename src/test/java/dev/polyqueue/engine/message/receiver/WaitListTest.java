@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.receiver;
 
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
@@ -31,6 +30,7 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.testing.InMemoryMessageStore;
 import dev.polyqueue.testing.InMemoryMessageStore.RunningClaim;
 import dev.polyqueue.testing.Patience;
@@ -64,7 +64,8 @@ class WaitListTest {
     private final ClockRegistry clocks = new ClockRegistry(clock);
     private final InMemoryMessageStore store = new InMemoryMessageStore(clock);
     private final QueueLoader queueStore = mock(QueueLoader.class);
-    private final QueueCache queues = new QueueCache(queueStore, new DatabaseTimeouts(Patience.TIMEOUT, Patience.TIMEOUT, Patience.TIMEOUT));
+    private final QueueCache queues =
+            new QueueCache(queueStore, new DatabaseTimeouts(Patience.TIMEOUT, Patience.TIMEOUT, Patience.TIMEOUT));
     private final ReceiverRegistry receivers = new ReceiverRegistry(
             store, store, queues, WakeupNotifier.NONE, clock.alarms(), clocks, new MessageObserver() {});
     private final MessageService messages = new MessageService(

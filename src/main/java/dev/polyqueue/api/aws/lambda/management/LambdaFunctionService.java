@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.lambda.management;
 
-import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.function.CreatedFunction;
 import dev.polyqueue.engine.function.CreatedFunctionService;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.RemoteFunction;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -131,10 +131,13 @@ class LambdaFunctionService {
     }
 
     private Endpoint endpoint(FunctionArn function, LambdaError ifNone) {
-        return endpoints.find(function.key()).or(() -> {
-            stored.catchUp(function.key());
-            return endpoints.find(function.key());
-        }).orElseThrow(() -> ifNone.exception(function.name()));
+        return endpoints
+                .find(function.key())
+                .or(() -> {
+                    stored.catchUp(function.key());
+                    return endpoints.find(function.key());
+                })
+                .orElseThrow(() -> ifNone.exception(function.name()));
     }
 
     private FunctionArn function(@Nullable String name, AwsCaller caller) {

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
-import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
@@ -9,6 +8,7 @@ import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
@@ -268,7 +268,8 @@ final class Poller {
         try {
             return services.functions()
                     .findMapping(trigger.mapping().id())
-                    .filter(stored -> stored.definition().filters().equals(definition().filters()))
+                    .filter(stored ->
+                            stored.definition().filters().equals(definition().filters()))
                     .isPresent();
         } catch (RuntimeException failure) {
             failures.log(failure, "{} cannot check its filters", MappingReporter.describe(trigger.mapping()));

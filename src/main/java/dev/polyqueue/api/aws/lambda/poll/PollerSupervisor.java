@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
-import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
@@ -8,6 +7,7 @@ import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
 import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.Functions;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;

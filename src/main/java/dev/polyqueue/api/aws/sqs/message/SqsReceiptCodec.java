@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sqs.message;
 
-import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptHandleCodec;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import org.springframework.stereotype.Component;
 
