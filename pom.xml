@@ -39,7 +39,8 @@
     <!-- ANTLR's tool and runtime. Spring Data uses the runtime too, so keep the version that it was built with -->
     <antlr.version>4.13.2</antlr.version>
     <therapi.version>0.16.0</therapi.version>
-    <preact.version>10.28.0</preact.version>
+    <!-- the later webjars up to 10.28.0 have CVE-2026-22028; see .github/dependabot.yml -->
+    <preact.version>10.26.4</preact.version>
     <dagre.version>0.8.4</dagre.version>
     <swagger-parser.core.version>2.2.47</swagger-parser.core.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>

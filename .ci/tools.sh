@@ -30,7 +30,7 @@ require() {
   printf '%s\n' "$2" "$found" | sort -C -V || fail "Install $1 $2 or later."
 }
 
-install_java_and_maven() {
+check_java_and_maven() {
   require Java 25 javac --version
   require Maven 3.10 mvn -B --version
 }

@@ -51,7 +51,7 @@ final class BackupCommand {
         return environment;
     }
 
-    @SuppressWarnings("SystemConsoleNull") // the method that replaces the check needs Java 22
+    @SuppressWarnings("SystemConsoleNull") // Java 25 has no console unless there is a terminal
     private static PrintWriter terminal() {
         Console console = System.console();
         return console == null ? new PrintWriter(Writer.nullWriter()) : console.writer();
