@@ -90,7 +90,7 @@ final class FunctionFinder {
         return null;
     }
 
-    private Optional<FunctionKey> known(Set<String> accounts, String name, @Nullable String region) {
+    private Optional<FunctionKey> known(Set<String> accounts, @Nullable String name, @Nullable String region) {
         return registry.current().byKey().keySet().stream()
                 .filter(key -> accounts.contains(key.account()) && key.name().equals(name))
                 .filter(key -> region == null || key.region().equals(region))
