@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +92,12 @@ public final class CachedCopies {
         if (!(failure instanceof EngineException)) {
             confirm();
         }
+    }
+
+    /** Runs the part of a request that may refuse after it has changed something, and so must not be repeated. */
+    public static <T> T runOnce(Supplier<T> changes) {
+        confirm();
+        return ScopedValue.where(UNCONFIRMED, new HashMap<>()).call(changes::get);
     }
 
     /** Runs a transaction's statements without cached queues, which do not show its changes until it commits. */

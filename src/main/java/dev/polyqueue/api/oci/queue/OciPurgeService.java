@@ -15,6 +15,7 @@ import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.List;
 import java.util.function.Predicate;
@@ -61,7 +62,7 @@ class OciPurgeService {
         if (details.channelIds() != null) {
             List<Channel> channels =
                     details.channelIds().stream().map(Channel::named).toList();
-            return purgeChannels(target, chosen, channels, precondition);
+            return CachedCopies.runOnce(() -> purgeChannels(target, chosen, channels, precondition));
         }
         Futures.await(messages.moveDueDeadLetters(target.engineQueue())); // they no longer count as normal messages
         Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
