@@ -159,6 +159,15 @@ class PgBouncerIT {
     }
 
     @Test
+    void initSqlDoesNotHideThatThePoolerDropsTheSchema() {
+        String initSql = "spring.datasource.hikari.connection-init-sql=SELECT 1";
+
+        assertThatThrownBy(() -> Node.start(Sql.withParameter(pooled, "currentSchema=own"), initSql)
+                        .close())
+                .hasStackTraceContaining("ALTER ROLE ... SET search_path = own");
+    }
+
+    @Test
     void sessionModeNeedsNoParameter() throws IOException {
         try (PgBouncer own = PgBouncer.start(postgres.newDatabase(), "session", 50);
                 Node node = Node.start(own.database())) {

@@ -44,8 +44,8 @@ record ConnectionSettings(
         return withProperties(rest);
     }
 
-    /** Whether a connection may end up with another search path than it has logged in with. */
-    boolean changesSession() {
-        return schema != null || initSql != null;
+    /** The settings for a connection that keeps the search path that it has logged in with. */
+    ConnectionSettings loginOnly() {
+        return new ConnectionSettings(properties, null, null);
     }
 }

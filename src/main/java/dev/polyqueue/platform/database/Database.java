@@ -96,17 +96,22 @@ record Database(
 
     /** Opens connections like {@link #connect()}. */
     DataSource dataSource() {
-        return new LoginDataSource(this, driverProperties(APPLICATION_NAME, STARTUP_TIMEOUT, STARTUP_TIMEOUT));
+        return dataSource(APPLICATION_NAME, STARTUP_TIMEOUT);
+    }
+
+    /** Ignores the timeouts among the pool's driver properties, which would not suit the job. */
+    private DataSource dataSource(String applicationName, Duration timeout) {
+        Database own = with(settings.without(PGProperty.LOGIN_TIMEOUT, PGProperty.SOCKET_TIMEOUT));
+        return new LoginDataSource(own, own.driverProperties(applicationName, timeout, timeout));
     }
 
     Connection connectToNode(String node, Duration timeout) throws SQLException {
         return at(node).connect(APPLICATION_NAME, timeout);
     }
 
-    /** @param timeout how long to wait for the login and for each response. The pool's limits would not suit the job */
+    /** @param timeout how long to wait for the login and for each response */
     Connection connect(String applicationName, Duration timeout) throws SQLException {
-        Database own = with(settings.without(PGProperty.LOGIN_TIMEOUT, PGProperty.SOCKET_TIMEOUT));
-        return new LoginDataSource(own, own.driverProperties(applicationName, timeout, timeout)).getConnection();
+        return dataSource(applicationName, timeout).getConnection();
     }
 
     boolean hasSeveralHosts() {

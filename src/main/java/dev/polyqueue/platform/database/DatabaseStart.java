@@ -95,9 +95,8 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             version = connection.getMetaData().getDatabaseMajorVersion();
             JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
             checkEncoding(database, jdbc);
-            SearchPath path = SearchPath.of(jdbc);
-            checkSearchPath(database, path);
-            installationName = path.installationName();
+            checkSearchPath(database);
+            installationName = SearchPath.of(jdbc).installationName();
             hasCitus = CitusSetup.isInstalled(connection);
             Database.checkNodes(nodes);
             CitusSetup.findMistake(database.display(), connection, nodes, database::connectToNode)
@@ -122,10 +121,14 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     }
 
     /** A pooler can be told to ignore the driver's search path. The server would then use someone else's schema. */
-    private static void checkSearchPath(Database database, SearchPath path) {
+    private static void checkSearchPath(Database database) throws SQLException {
         String wanted = database.driverProperty(PGProperty.CURRENT_SCHEMA);
-        if (wanted == null || database.settings().changesSession()) {
+        if (wanted == null) {
             return;
+        }
+        SearchPath path;
+        try (Connection login = database.with(database.settings().loginOnly()).connect()) {
+            path = SearchPath.of(JdbcClient.create(new SingleConnectionDataSource(login, true)));
         }
         if (!path.matches(wanted)) {
             throw new DatabaseSetupException("The parameter currentSchema has no effect on the database "

@@ -275,6 +275,21 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    void initSqlMayReplaceTheCurrentSchemaButDoesNotHideAMisspelledOne() {
+        TestDatabase database = TestPostgres.newDatabaseWithTables();
+        String currentSchema = "spring.datasource.hikari.data-source-properties.currentSchema";
+        MockEnvironment settings = settings(database)
+                .withProperty("spring.datasource.hikari.connection-init-sql", "SET search_path = public");
+
+        assertThatThrownBy(() -> backUp(settings.withProperty(currentSchema, "misspelled,public"), file()))
+                .hasMessageContaining("The schema misspelled does not exist");
+
+        database.jdbc().execute("CREATE SCHEMA own");
+        backUp(settings.withProperty(currentSchema, "own"), file());
+        assertThat(file()).isNotEmptyFile();
+    }
+
+    @Test
     void aBackupReadsTheSchemaOfTheServersPool() throws IOException {
         TestDatabase database = filledAtVersion1();
         database.jdbc().execute("ALTER SCHEMA public RENAME TO own");

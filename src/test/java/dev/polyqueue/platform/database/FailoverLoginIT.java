@@ -110,13 +110,13 @@ class FailoverLoginIT {
     }
 
     @Test
-    void driverPropertiesReplaceTheDefaults() throws SQLException {
+    void driverPropertiesReplaceTheDefaultsButNotTheLimitsOfTheStart() throws SQLException {
         Database database = new Database(DATABASE.url(), DATABASE.user(), DATABASE.password())
-                .withProperties(Map.of("ApplicationName", "shop", "socketTimeout", "77"));
+                .withProperties(Map.of("ApplicationName", "shop", "socketTimeout", "0"));
 
         try (Connection connection = database.connect()) {
             assertThat(connection.getClientInfo("ApplicationName")).isEqualTo("shop");
-            assertThat(connection.getNetworkTimeout()).isEqualTo(77_000);
+            assertThat(connection.getNetworkTimeout()).isEqualTo(30_000);
         }
     }
 
