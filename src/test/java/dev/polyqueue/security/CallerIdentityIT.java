@@ -39,7 +39,9 @@ class CallerIdentityIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             IpAddress    | X-Forwarded-For | 192.0.2.7                      | 403
-            IpAddress    | X-Forwarded-For | 192.0.2.7:4711, 198.51.100.1   | 403
+            IpAddress    | X-Forwarded-For | 198.51.100.1, 192.0.2.7:4711   | 403
+            IpAddress    | X-Forwarded-For | 192.0.2.7, 198.51.100.1        | 200
+            IpAddress    | Forwarded       | for=198.51.100.1,for=192.0.2.7 | 403
             IpAddress    | X-Forwarded-For | 2001:db8::7                    | 403
             IpAddress    | Forwarded       | proto=http;for=192.0.2.7       | 403
             IpAddress    | Forwarded       | for="[2001:db8::7]:4711"       | 403
@@ -51,6 +53,15 @@ class CallerIdentityIT {
     void behindATrustedProxyAPolicyComparesTheClientsAddress(String operator, String header, String value, int status) {
         assertThat(send(SharedServer.SIGNED.get(), "123456789012", operator, header, value))
                 .isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"X-Forwarded-For, 198.51.100.1", "Forwarded, for=198.51.100.1"})
+    void aClientsHeaderDoesNotOverrideTheLineThatTheProxyAdds(String header, String value) {
+        String withProxysLine = value + "\r\nX-Forwarded-For: 192.0.2.7";
+
+        assertThat(send(SharedServer.SIGNED.get(), "123456789012", "IpAddress", header, withProxysLine))
+                .isEqualTo(403);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.http;
 
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -121,10 +122,14 @@ public final class CallerAddress {
                     prefix);
         }
 
+        /** Most proxies append to the client's own {@code X-Forwarded-For}, and pass on its {@code Forwarded}. */
         static @Nullable String client(ApiRequest request) {
-            String standard = first(request.header("Forwarded"));
-            String client = standard == null ? null : parameter(standard, "for");
-            return client != null ? client : first(request.header("X-Forwarded-For"));
+            String client = last(request.headers("X-Forwarded-For"));
+            if (client != null) {
+                return client;
+            }
+            String standard = last(request.headers("Forwarded"));
+            return standard == null ? null : parameter(standard, "for");
         }
 
         String base(String ownScheme, String ownHost) {
@@ -155,6 +160,14 @@ public final class CallerAddress {
             }
             int comma = values.indexOf(',');
             return (comma < 0 ? values : values.substring(0, comma)).trim();
+        }
+
+        /** Returns the value that the nearest proxy has added to the lines of a header. */
+        private static @Nullable String last(List<String> lines) {
+            String values = lines.isEmpty() ? "" : lines.getLast();
+            return values.isBlank()
+                    ? null
+                    : values.substring(values.lastIndexOf(',') + 1).trim();
         }
 
         private static @Nullable String parameter(String element, String name) {
