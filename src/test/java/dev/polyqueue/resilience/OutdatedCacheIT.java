@@ -314,6 +314,87 @@ class OutdatedCacheIT {
     }
 
     @Test
+    void aDelayedCallFindsANewConsumerGroup() {
+        RawOci second = new RawOci(rawOutdated.url());
+        String id = rawChanger.createInOci("/queues", """
+                {"displayName": "delayed", "compartmentId": "c", "capabilities": [{"type": "CONSUMER_GROUPS"}]}""");
+        String stats = "/queues/" + id + "/stats";
+
+        unannounced(() -> {
+            second.get(stats).ok();
+            withFault("{'action': 'GetStats', 'queue': 'delayed', 'delay': '10ms'}", () -> {
+                String group = rawChanger.createInOci(
+                        "/consumerGroups", "{\"displayName\": \"new\", \"queueId\": \"" + id + "\"}");
+                second.get(stats + "?consumerGroupId=" + group).ok();
+                second.get(stats + "?consumerGroupId=" + group + "x").refused(404, "NotAuthorizedOrNotFound");
+            });
+        });
+    }
+
+    @Test
+    void aDelayedMnsSendIsAcceptedByAQueueThatHasJustBeenEnlarged() {
+        String queue = "/queues/delayed";
+        String size = "<Queue><MaximumMessageSize>%d</MaximumMessageSize></Queue>";
+
+        unannounced(() -> {
+            ok(rawChanger.mns(queue).PUT(BodyPublishers.ofString(size.formatted(1024))));
+            ok(mnsSend(rawOutdated, queue, "small"));
+            withFault("{'action': 'SendMessage', 'queue': 'delayed', 'delay': '10ms'}", () -> {
+                ok(rawChanger.mns(queue + "?metaoverride=true").PUT(BodyPublishers.ofString(size.formatted(4096))));
+                ok(mnsSend(rawOutdated, queue, BODY));
+            });
+        });
+    }
+
+    @Test
+    void aRepeatedCallKeepsItsOneTimeFault() {
+        String queue = "/queues/dropped";
+        String size = "<Queue><MaximumMessageSize>%d</MaximumMessageSize></Queue>";
+
+        unannounced(() -> {
+            ok(rawChanger.mns(queue).PUT(BodyPublishers.ofString(size.formatted(1024))));
+            ok(mnsSend(rawOutdated, queue, "small"));
+            withFault("{'action': 'SendMessage', 'queue': 'dropped', 'drop': 'after-commit', 'times': 1}", () -> {
+                ok(rawChanger.mns(queue + "?metaoverride=true").PUT(BodyPublishers.ofString(size.formatted(4096))));
+                assertThatThrownBy(() -> Http.send(mnsSend(rawOutdated, queue, BODY)))
+                        .hasCauseInstanceOf(IOException.class);
+            });
+        });
+
+        assertThat(ok(rawChanger.mns(queue + "/messages?peekonly=true&numOfMessages=16")))
+                .containsOnlyOnce(BODY);
+    }
+
+    /** Adds a fault for the default accounts to the second server, which must hit one of the requests. */
+    private void withFault(String fault, Runnable requests) {
+        String added = ok(rawOutdated.post("/_polyqueue/faults", fault.replace('\'', '"')));
+        String id = StringUtils.substringBetween(added, "\"id\":\"", "\"");
+        try {
+            requests.run();
+            assertThat(ok(rawOutdated.request("/_polyqueue/faults")))
+                    .contains(id)
+                    .doesNotContain("\"hits\":0");
+        } finally {
+            ok(rawOutdated.request("/_polyqueue/faults/" + id).DELETE());
+        }
+    }
+
+    @Test
+    void mnsPeeksAtAMessageOfARecreatedQueue() {
+        String queue = "/queues/peeked";
+        HttpRequest.Builder peek = rawOutdated.mns(queue + "/messages?peekonly=true");
+
+        unannounced(() -> {
+            ok(rawChanger.mnsPut(queue));
+            assertThat(Http.send(peek).body()).contains("MessageNotExist");
+            ok(rawChanger.mns(queue).DELETE());
+            ok(rawChanger.mnsPut(queue));
+            ok(mnsSend(rawChanger, queue, "new"));
+            assertThat(element(peek, "MessageBody")).isEqualTo("new");
+        });
+    }
+
+    @Test
     void lambdaFindsAFunctionThatWasJustDeclared() {
         HttpRequest.Builder get = lambda(rawOutdated.request("/2015-03-31/functions/fresh"));
 

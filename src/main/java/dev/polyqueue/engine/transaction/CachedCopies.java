@@ -84,8 +84,8 @@ public final class CachedCopies {
         }
     }
 
-    /** Like {@link #confirm}, for code that catches a request's exceptions. The engine's own are no refusals. */
-    public static void confirmIfRefusal(Exception failure) {
+    /** The engine's own exceptions are no refusals. */
+    private static void confirmIfRefusal(Exception failure) {
         if (failure instanceof OutdatedException outdated) {
             throw outdated;
         }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.method.annotation.InitBinderDataBinderFactory;
@@ -150,8 +151,7 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             }
             container.setRequestHandled(true);
             try {
-                Object result = CachedCopies.repeatIfOutdated(() -> invokeForRequest(request, container, provided));
-                responder.respond(current, future(result), getResponseStatus());
+                responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
             } catch (Exception | Error failure) {
                 if (faults != null) {
                     // Looks up the queue for the journal now, because other threads must not block for it
@@ -159,6 +159,13 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 }
                 responder.fail(current, failure);
             }
+        }
+
+        @Override
+        protected @Nullable Object[] getMethodArgumentValues(
+                NativeWebRequest request, @Nullable ModelAndViewContainer container, @Nullable Object... provided)
+                throws Exception {
+            return CachedCopies.repeatIfOutdated(() -> super.getMethodArgumentValues(request, container, provided));
         }
 
         /** Called with arguments that are resolved and valid, so a delayed call no longer needs the servlet request. */
@@ -174,18 +181,26 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             return CachedCopies.repeatIfOutdated(pooled);
         }
 
-        /** A future that fails later is not repeated, because its request may have changed something. */
+        /**
+         * Repeats the call within its fault, which must hit only once. A future that fails later is not repeated,
+         * because its request may have changed something.
+         */
         private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {
-            CallEntries entries = Objects.requireNonNull(call).notes().entries();
-            entries.forgetOutcome();
+            ApiCall current = Objects.requireNonNull(call);
+            CallEntries entries = current.notes().entries();
             try {
-                Object result = super.doInvoke(arguments);
-                if (entries.haveAllFailed()) { // a send of any of them would have checked the queue
-                    CachedCopies.confirm();
-                }
-                return future(result);
+                return CachedCopies.repeatIfOutdated(() -> {
+                    entries.forgetOutcome();
+                    for (ApiArgumentResolver resolver : resolvers) {
+                        resolver.renewCopies(current, arguments);
+                    }
+                    Object result = super.doInvoke(arguments);
+                    if (entries.haveAllFailed()) { // a send of any of them would have checked the queue
+                        CachedCopies.confirm();
+                    }
+                    return future(result);
+                });
             } catch (Exception failure) {
-                CachedCopies.confirmIfRefusal(failure);
                 return CompletableFuture.failedFuture(failure);
             }
         }

@@ -174,7 +174,9 @@ public class MnsMessageService {
     }
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
-    public List<PeekedMessage> peek(Queue queue, int limit) {
+    public List<PeekedMessage> peek(Queue resolved, int limit) {
+        // This runs in a pool, where a refusal confirms only the copies that were looked up there
+        Queue queue = queues.find(resolved.key()).orElseThrow(MnsErrors::noQueue);
         List<PeekedMessage> found = queries.peek(queue, queue.primary(), limit).stream()
                 .map(PeekedMessage::of)
                 .toList();

@@ -10,9 +10,11 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicHeader;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.dispatch.ApiCall;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -48,6 +50,19 @@ class MnsResourceResolver extends MnsArgumentResolver {
     @Override
     Object resolve(MethodParameter parameter, MnsCall call) {
         return Objects.requireNonNull(byType.get(parameter.getParameterType())).apply(call);
+    }
+
+    @Override
+    public void renewCopies(ApiCall call, @Nullable Object[] arguments) {
+        if (call instanceof MnsCall mns) {
+            for (int i = 0; i < arguments.length; i++) {
+                if (arguments[i] instanceof Queue) {
+                    arguments[i] = queue(mns);
+                } else if (arguments[i] instanceof Topic) {
+                    arguments[i] = topic(mns);
+                }
+            }
+        }
     }
 
     private static QueueKey queueKey(MnsCall call) {
