@@ -5,13 +5,19 @@ import static dev.polyqueue.resilience.RawCalls.element;
 import static dev.polyqueue.resilience.RawCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.testtools.TestAccountService;
 import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.engine.transaction.DefinitionSizeRepository;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
@@ -28,7 +34,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -173,6 +181,52 @@ class DefinitionLimitIT {
 
         assertThat(storedBytes()).isEqualTo(before);
         assertThat(count("test_account")).isEqualTo(accounts);
+    }
+
+    @Test
+    void simultaneousAccountsCannotShareTheSameRoom() {
+        HttpRequest.Builder create = calls.post(
+                "/_polyqueue/accounts", CreatedAccount.body(queues(60) + "\nlambda: {functions: [{name: last}]}"));
+        String waiting = "pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+
+        withRoomFor(100_000, () -> {
+            try (HeldLock last = new HeldLock(server.database(), "LOCK TABLE remote_function IN SHARE MODE")) {
+                var first = last.block(() -> Http.send(create));
+                var second = Background.call(() -> Http.send(create));
+                await().until(() -> count(waiting) >= 2);
+                last.commit();
+
+                List<HttpResponse<String>> responses = List.of(
+                        Background.result("the first account", first), Background.result("the second one", second));
+                responses.stream()
+                        .filter(response -> response.statusCode() == 201)
+                        .map(response -> StringUtils.substringBetween(response.body(), "\"account\":\"", "\""))
+                        .forEach(account -> ok(
+                                calls.request("/_polyqueue/accounts/" + account).DELETE()));
+                assertThat(responses).map(HttpResponse::statusCode).containsExactlyInAnyOrder(201, 400);
+            }
+        });
+    }
+
+    @Test
+    void anAccountIsDeclaredAlthoughAnotherServerHasJustCreatedItsTrigger() {
+        FunctionService functions = server.bean(FunctionService.class);
+        TestAccountService accounts = server.bean(TestAccountService.class);
+        QueueKey queue = new QueueKey(Provider.AWS, "137000000005", "us-east-1", "raced");
+        MappingDefinition disabled =
+                new MappingDefinition("f", false, 1, Duration.ZERO, false, List.of(), null, Map.of(), Map.of());
+        assertThat(functions.createMappingIfAbsent(queue, disabled)).isPresent();
+
+        accounts.declare(
+                queue.account(),
+                "[]",
+                "[]",
+                false,
+                () -> assertThat(functions.createMappingIfAbsent(queue, disabled))
+                        .isEmpty());
+
+        assertThat(accounts.queues(queue.account())).isPresent();
+        ok(calls.request("/_polyqueue/accounts/" + queue.account()).DELETE());
     }
 
     /** What others can see while the server is halfway is what would remain if it were killed then. */

@@ -116,6 +116,15 @@ public class FunctionService {
                 .orElseThrow();
     }
 
+    /** Like {@link #createMapping}, but empty if there is one, so that a surrounding transaction can go on. */
+    public Optional<EventSourceMapping> createMappingIfAbsent(QueueKey queue, MappingDefinition definition) {
+        return changeOneMapping(() ->
+                mappings.find(queue, definition.functionName()).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(mappings.save(new MappingEntity(queue, definition, false, now(queue)))
+                                .toMapping()));
+    }
+
     /**
      * Changes the definition of a mapping; empty if it does not exist. The operator may be called more than once; if it
      * throws, nothing is stored.

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.testtools;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -17,10 +18,12 @@ public class TestAccountService {
 
     private final TestAccountRepository repository;
     private final ClockRegistry clocks;
+    private final DefinitionLimit limit;
 
-    TestAccountService(TestAccountRepository repository, ClockRegistry clocks) {
+    TestAccountService(TestAccountRepository repository, ClockRegistry clocks, DefinitionLimit limit) {
         this.repository = repository;
         this.clocks = clocks;
+        this.limit = limit;
     }
 
     /**
@@ -36,7 +39,7 @@ public class TestAccountService {
     public void declare(String account, String queues, String templateResources, boolean temporary, Runnable apply) {
         repository.declare(
                 account, queues, templateResources, temporary, clocks.service().now());
-        CachedCopies.bypass(apply);
+        limit.checkingAsAWhole(() -> CachedCopies.bypass(apply));
     }
 
     /** Returns the text of the account's queue file; empty if the account is not registered. */

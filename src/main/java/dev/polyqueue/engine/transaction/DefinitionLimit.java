@@ -2,13 +2,18 @@ package dev.polyqueue.engine.transaction;
 
 import dev.polyqueue.engine.DefinitionLimitException;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the size of all queues, consumer groups, topics, subscriptions, functions and mappings, because a server may
- * hold them all in memory. It takes no lock, so simultaneous changes can each exceed the limit by their own size.
+ * hold them all in memory. A single change takes no lock, so simultaneous ones can each exceed the limit by their own
+ * size.
  */
 public final class DefinitionLimit {
+
+    /** Within {@link #checkingAsAWhole}, whether a change was subject to the limit. */
+    private static final ScopedValue<AtomicBoolean> CHECKED = ScopedValue.newInstance();
 
     private final DefinitionSizeRepository sizes;
     private final long bytes;
@@ -25,8 +30,29 @@ public final class DefinitionLimit {
      * @throws DefinitionLimitException which must roll the transaction back
      */
     public void check() {
-        if (!exempt.get() && sizes.growsBeyond(bytes)) {
+        if (exempt.get()) {
+            return;
+        }
+        if (CHECKED.isBound()) {
+            CHECKED.get().set(true);
+        }
+        if (sizes.growsBeyond(bytes)) {
             throw new DefinitionLimitException(bytes);
+        }
+    }
+
+    /**
+     * Makes many changes as the last step of the current transaction. Such transactions cannot see each other's size,
+     * so they take turns to check again and commit.
+     *
+     * @throws DefinitionLimitException which must roll the transaction back
+     */
+    public void checkingAsAWhole(Runnable changes) {
+        AtomicBoolean checked = new AtomicBoolean();
+        ScopedValue.where(CHECKED, checked).run(changes);
+        if (checked.get()) {
+            sizes.lock();
+            check();
         }
     }
 

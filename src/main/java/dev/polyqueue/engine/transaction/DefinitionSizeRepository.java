@@ -31,10 +31,17 @@ public class DefinitionSizeRepository {
             FROM definition_size
             """;
 
+    private static final String LOCK = "SELECT true FROM pg_advisory_xact_lock(7814708, hashtext(current_schema()))";
+
     private final JdbcClient jdbc;
 
     DefinitionSizeRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
+    }
+
+    /** Makes other transactions that call this wait until the current one has ended. */
+    void lock() {
+        jdbc.sql(LOCK).query(Boolean.class).single();
     }
 
     /** Whether the current transaction has added more than it has removed, and the total is now above a limit. */

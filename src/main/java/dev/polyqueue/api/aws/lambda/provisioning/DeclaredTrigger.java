@@ -11,7 +11,6 @@ import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.MappingDefinition;
-import dev.polyqueue.engine.function.MappingExistsException;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
@@ -132,7 +131,7 @@ record DeclaredTrigger(
         reconciler.reconcile(
                 this,
                 () -> find(functions),
-                () -> create(functions),
+                () -> functions.createMappingIfAbsent(queue, definition()),
                 (present, edits) -> new Change<>(
                         Change.differences(present.definition(), changesFor(edits)),
                         () -> functions.changeMapping(present.id(), before -> applyTo(before, edits))),
@@ -141,14 +140,6 @@ record DeclaredTrigger(
 
     private Optional<EventSourceMapping> find(FunctionService functions) {
         return functions.findMapping(queue, function.name());
-    }
-
-    private Optional<EventSourceMapping> create(FunctionService functions) {
-        try {
-            return Optional.of(functions.createMapping(queue, definition()));
-        } catch (MappingExistsException createdByAnotherServer) {
-            return Optional.empty();
-        }
     }
 
     private Map<String, UnaryOperator<MappingDefinition>> changesFor(Edits edits) {
