@@ -318,15 +318,15 @@ class OutdatedCacheIT {
         RawOci second = new RawOci(rawOutdated.url());
         String id = rawChanger.createInOci("/queues", """
                 {"displayName": "delayed", "compartmentId": "c", "capabilities": [{"type": "CONSUMER_GROUPS"}]}""");
-        String stats = "/queues/" + id + "/stats";
+        String get = "/queues/" + id + "/messages?timeoutInSeconds=0";
 
         unannounced(() -> {
-            second.get(stats).ok();
-            withFault("{'action': 'GetStats', 'queue': 'delayed', 'delay': '10ms'}", () -> {
+            second.get(get).ok();
+            withFault("{'action': 'GetMessages', 'queue': 'delayed', 'delay': '10ms'}", () -> {
                 String group = rawChanger.createInOci(
                         "/consumerGroups", "{\"displayName\": \"new\", \"queueId\": \"" + id + "\"}");
-                second.get(stats + "?consumerGroupId=" + group).ok();
-                second.get(stats + "?consumerGroupId=" + group + "x").refused(404, "NotAuthorizedOrNotFound");
+                second.get(get + "&consumerGroupId=" + group).ok();
+                second.get(get + "&consumerGroupId=" + group + "x").refused(404, "NotAuthorizedOrNotFound");
             });
         });
     }
