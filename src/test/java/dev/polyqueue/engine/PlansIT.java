@@ -121,6 +121,15 @@ class PlansIT {
             Map.entry(
                     "DeliveryRepository.LOCK",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeliveryRepository.CONFIRM",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeliveryRepository.DELETE_PLACEHOLDERS",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "FifoDeliveryRepository.CONFIRM",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry("DeliveryRepository.LOCATE", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
             Map.entry(
                     "MessageGroupRepository.LOCK",

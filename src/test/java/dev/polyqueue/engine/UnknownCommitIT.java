@@ -7,14 +7,19 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.store.StatementWriter;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.resilience.Breakpoint;
+import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -64,13 +69,77 @@ class UnknownCommitIT {
             network.cut();
             await().until(receive::isCompletedExceptionally);
             engine.clock.advance(Duration.ofMinutes(1));
-            await().until(() -> !database.jdbc()
-                    .queryForList("SELECT 1 FROM pg_stat_activity WHERE datname = current_database()"
-                            + " AND wait_event IN ('transactionid', 'tuple')")
-                    .isEmpty());
+            await().until(UnknownCommitIT::waitsForTransaction);
         }
 
         assertThat(nextDelivery(queue).receiveCount()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SQS_FIFO", "OCI", "OCI_FIFO", "MNS", "MNS_FIFO"})
+    void aClaimThatCommitsLateWithItsSendCostsNoAttempt(QueueVariant variant) {
+        Queue queue = afterRecovery(() -> variant.createWithDeadLetters(engine).source());
+
+        try (Breakpoint commit = atCommit(queue)) {
+            giveUpOnSendAndClaim(variant, queue, commit);
+        }
+
+        assertThat(nextDelivery(queue).receiveCount()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SQS_FIFO", "OCI", "OCI_FIFO", "MNS", "MNS_FIFO"})
+    void aClaimThatWasRolledBackWithItsSendLeavesNoMessage(QueueVariant variant) {
+        Queue queue = afterRecovery(() -> variant.createWithDeadLetters(engine).source());
+
+        try (Breakpoint commit = atCommit(queue)) {
+            int backend = giveUpOnSendAndClaim(variant, queue, commit);
+            database.jdbc().queryForList("SELECT pg_terminate_backend(?, ?)", backend, Patience.MILLIS);
+        }
+
+        assertThat(afterRecovery(() -> engine.receive(queue, 1))).isEmpty();
+        assertThat(database.jdbc().queryForList("SELECT id FROM " + table(queue) + " WHERE queue_id = ?", queue.id()))
+                .isEmpty();
+    }
+
+    /** Returns the committing backend, once the take-back waits for it or has ended. */
+    private static int giveUpOnSendAndClaim(QueueVariant variant, Queue queue, Breakpoint commit) {
+        CompletableFuture<?> receive;
+        CompletableFuture<Boolean> busy = new CompletableFuture<>();
+        CompletableFuture<Integer> resumed = new CompletableFuture<>();
+        afterRecovery(() -> get(engine.messages.moveDueDeadLetters(queue))); // so that the claim need not load routes
+        try {
+            server.bean(StatementWriter.class).write(queue.id(), queue.id(), () -> {
+                busy.complete(true);
+                return resumed.join();
+            });
+            get(busy);
+            Background.run(() -> variant.send(engine, queue, "a"));
+            receive = engine.receiving(queue, 1, 30_000, 0);
+            await("both to line up for the next batch").until(() -> waitingRequests() == 2);
+        } finally {
+            resumed.complete(0);
+        }
+        int backend = commit.awaitHit();
+        network.cut();
+        await().until(receive::isCompletedExceptionally);
+        CompletableFuture<?> takenBack = Background.call(() ->
+                afterRecovery(() -> get(server.bean(StatementWriter.class).write(queue.id(), queue.id(), () -> 0))));
+        await().until(() -> takenBack.isDone() || waitsForTransaction());
+        return backend;
+    }
+
+    private static double waitingRequests() {
+        return server.bean(MeterRegistry.class).get("polyqueue.batch.waiting.requests").gauges().stream()
+                .mapToDouble(Gauge::value)
+                .sum();
+    }
+
+    private static boolean waitsForTransaction() {
+        return !database.jdbc()
+                .queryForList("SELECT 1 FROM pg_stat_activity WHERE datname = current_database()"
+                        + " AND wait_event IN ('transactionid', 'tuple')")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -116,13 +185,14 @@ class UnknownCommitIT {
         assertThat(nextDelivery(queue).receiveCount()).isEqualTo(1);
     }
 
-    /** A take-back recognizes its receive by the row's {@code xmin}, which freezing and rewriting must keep. */
+    /** As a shard move does, which gives each row a new {@code xmin}. */
     @ParameterizedTest
-    @ValueSource(strings = {"FREEZE", "FULL"})
-    void aTakeBackOutlastsAVacuum(String kind) {
-        Queue queue = afterRecovery(() -> withMessage(QueueVariant.SQS));
+    @EnumSource(names = {"SQS", "SQS_FIFO"})
+    void aTakeBackOutlastsARewriteOfItsRow(QueueVariant variant) {
+        Queue queue = afterRecovery(() -> withMessage(variant));
         List<Delivery> unseen = engine.receive(queue, 1);
-        database.jdbc().execute("VACUUM " + kind + " delivery");
+        database.jdbc().update("UPDATE " + table(queue) + " SET body = body WHERE queue_id = ?", queue.id());
+        database.jdbc().execute("VACUUM (FULL, FREEZE) " + table(queue));
 
         engine.messages.release(queue, unseen, ReceiptRule.IN_FLIGHT, true);
 

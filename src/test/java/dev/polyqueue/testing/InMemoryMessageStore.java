@@ -280,6 +280,9 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
+    public void confirm(Queue queue, List<Delivery> deliveries) {} // it has no dead letters
+
+    @Override
     public CompletableFuture<Attempt> repeatAttempt(
             Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
         throw new UnsupportedOperationException();

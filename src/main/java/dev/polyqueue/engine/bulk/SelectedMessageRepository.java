@@ -64,10 +64,12 @@ class SelectedMessageRepository {
               ) AND ${lockedAtPositions}
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes,
-                                  body, message_group_hash, receive_count, previous_receives, first_received_at, source)
+                                  body, message_group_hash, receive_count, previous_receives, first_received_at, source,
+                                  change_id, unconfirmed)
             SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes,
                    body, message_group_hash, 0 AS receive_count, 0 AS previous_receives,
-                   NULL::int8 AS first_received_at, NULL::text AS source
+                   NULL::int8 AS first_received_at, NULL::text AS source, NULL::int8 AS change_id,
+                   NULL::bool AS unconfirmed
             FROM removed
             RETURNING id
             """);

@@ -3,20 +3,17 @@ package dev.polyqueue.engine.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server needs to take back a receive. A receipt is not enough: under a frozen clock, the next receive can
- * have the same one.
+ * What the server needs to take back or confirm a receive. A receipt is not enough: under a frozen clock, the next
+ * receive can have the same one.
  *
- * @param transactionId the claim's transaction, which is the row's {@code xmin} until the row changes again
- * @param fromBucket with {@code fromVisibleAt}, the message's position before the claim
+ * @param changeId the row's {@code change_id}, until it is claimed again or its visibility is changed
+ * @param unconfirmed whether the receive must be confirmed when it is handed out, because it is the last attempt
  * @param attemptId the ID under which the receive is remembered, or null
  */
 public record ClaimTrace(
-        long transactionId,
-        int fromBucket,
-        long fromVisibleAt,
-        @Nullable String attemptId) {
+        long changeId, boolean unconfirmed, @Nullable String attemptId) {
 
     ClaimTrace inAttempt(String id) {
-        return new ClaimTrace(transactionId, fromBucket, fromVisibleAt, id);
+        return new ClaimTrace(changeId, unconfirmed, id);
     }
 }

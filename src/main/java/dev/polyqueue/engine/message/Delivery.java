@@ -30,7 +30,7 @@ public record Delivery(
     /** Copies deliveries, and sets {@link #alwaysCounts}. */
     public static List<Delivery> counted(List<Delivery> deliveries) {
         return deliveries.stream()
-                .map(each -> new Delivery(each.message, each.receipt, each.firstReceivedAt, true))
+                .map(each -> new Delivery(each.message, each.receipt, each.firstReceivedAt, true, each.trace))
                 .toList();
     }
 

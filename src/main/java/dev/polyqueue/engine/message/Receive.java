@@ -67,4 +67,15 @@ public record Receive(
             @Nullable String attemptId) {
         this(queue, consumerGroup, null, limit, ANY_SIZE, visibilityTimeoutMillis, waitMillis, caller, attemptId);
     }
+
+    /** Returns a copy that does not wait, with another visibility timeout. */
+    public Receive again(long timeoutMillis) {
+        return new Receive(
+                queue, consumerGroup, channel, limit, maxBytes, timeoutMillis, 0, caller, attemptId, onlyNew);
+    }
+
+    /** Whether its result is stored under its attempt ID before it is handed out. */
+    public boolean isRemembered() {
+        return attemptId != null && queue.isFifo();
+    }
 }

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * delete it. While it has a usable target, no API delivers it again: a claim that meets one moves it to the dead-letter
  * target. The policies differ in whether it also moves if nobody receives from its queue.
  *
- * <p>An exhausted message stays where it is while another transaction has locked the target. If the target does not
- * exist, or a {@code DeadLetterGuard} forbids the move, the message is delivered like any other.
+ * <p>An exhausted message stays where it is while another transaction has locked the target, or while another server
+ * may still take back its last receive. If the target does not exist, or a {@code DeadLetterGuard} forbids the move,
+ * the message is delivered like any other.
  */
 public enum DeadLetterPolicy {
 

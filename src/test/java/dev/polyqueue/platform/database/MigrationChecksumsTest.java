@@ -22,7 +22,8 @@ class MigrationChecksumsTest {
             Map.entry("V1__baseline.sql", "c2e64681"),
             Map.entry("V2__unify_formats.sql", "9fde9ba3"),
             Map.entry("V3__applied_file.sql", "cfbed448"),
-            Map.entry("V4__definition_limit.sql", "3ecac0bc"));
+            Map.entry("V4__definition_limit.sql", "3ecac0bc"),
+            Map.entry("V5__receive_identity.sql", "39f928b8"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -2,6 +2,8 @@ package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimTrace;
+import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -12,6 +14,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.move.DueDeadLetterService;
+import dev.polyqueue.engine.message.deadletter.move.UnconfirmedReceiveTracker;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.ReceiveAttemptStore;
 import dev.polyqueue.engine.message.search.MessageQueryService;
@@ -21,6 +24,7 @@ import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.message.store.Attempt;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.message.store.DeliveryStore;
 import dev.polyqueue.engine.message.store.JointWrite;
 import dev.polyqueue.engine.message.store.MessageStore;
@@ -30,7 +34,9 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -46,6 +52,8 @@ import org.springframework.stereotype.Service;
  */
 @Service
 class DatabaseMessageStore implements MessageStore, DeliveryStore {
+
+    private static final FailureLog failures = new FailureLog(DatabaseMessageStore.class);
 
     /**
      * How often a stalled claim is tried, as when unread responses fill the memory budget. Then its receivers are
@@ -70,6 +78,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final MemoryBudget memory;
     private final ClockRegistry clocks;
     private final TakeBackService takeBacks;
+    private final UnconfirmedReceiveTracker unconfirmed;
 
     DatabaseMessageStore(
             MessageWriter writer,
@@ -85,7 +94,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             MessageObserver observer,
             MemoryBudget memory,
             ClockRegistry clocks,
-            TakeBackService takeBacks) {
+            TakeBackService takeBacks,
+            UnconfirmedReceiveTracker unconfirmed) {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
@@ -100,6 +110,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.memory = memory;
         this.clocks = clocks;
         this.takeBacks = takeBacks;
+        this.unconfirmed = unconfirmed;
     }
 
     @Override
@@ -170,6 +181,26 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             attempts.remember(queue.id(), consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));
             return true;
         }));
+    }
+
+    @Override
+    public void confirm(Queue queue, List<Delivery> deliveries) {
+        List<Confirmation> confirmations = new ArrayList<>(0);
+        for (Delivery delivery : deliveries) {
+            ClaimTrace trace = delivery.trace();
+            if (trace != null && trace.unconfirmed()) {
+                confirmations.add(new Confirmation(delivery.receipt(), trace.changeId()));
+            }
+        }
+        if (!confirmations.isEmpty()) {
+            CompletableFuture<?> confirmed = writer.submit(new ConfirmJob(queue, confirmations))
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            confirmations.forEach(each -> unconfirmed.handedOut(each.changeId()));
+                        }
+                    });
+            failures.watch(confirmed, "Cannot confirm a last attempt");
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.message.store.JointWrite;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
@@ -79,8 +80,8 @@ class MessageBatchService {
     }
 
     /**
-     * Runs the jobs and sets their results, in this order: joint writes, sends, visibility changes, deletions, claims.
-     * Jobs of one kind share their statements. Owed take-backs join the visibility changes.
+     * Runs the jobs and sets their results, in this order: joint writes, sends, visibility changes, deletions,
+     * confirmations, claims. Jobs of one kind share their statements. Owed take-backs join the visibility changes.
      *
      * <p>Claims come last, so that they find what the batch has made visible, and so that the transaction waits for no
      * lock while it holds theirs.
@@ -90,8 +91,12 @@ class MessageBatchService {
         lockTimeout.applyTo(batch);
         List<SendJob> sends = batch.jobs(SendJob.class);
         List<ClaimJob> claims = batch.jobs(ClaimJob.class);
-        List<MessageGroupKey> turns =
-                claims.stream().flatMap(ClaimJob::takeTurn).toList();
+        List<ConfirmJob> confirms = batch.jobs(ConfirmJob.class);
+        List<Confirmation> inFifoQueues = confirmations(confirms, true);
+        List<MessageGroupKey> toLock = Stream.concat(
+                        claims.stream().flatMap(ClaimJob::takeTurn),
+                        inFifoQueues.stream().map(each -> MessageGroupKey.of(each.receipt())))
+                .toList();
         List<SettleJob> settles = new ArrayList<>(owed.prepareFor(batch.jobs()));
         settles.addAll(batch.jobs(SettleJob.class));
         commitOrder.afterCommit(() -> Stream.of(
@@ -99,7 +104,12 @@ class MessageBatchService {
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
-        write(sends, settles, turns);
+        write(sends, settles, toLock);
+        if (!confirms.isEmpty()) {
+            standard.confirm(confirmations(confirms, false));
+            fifo.confirm(inFifoQueues);
+            confirms.forEach(job -> job.setResult(true));
+        }
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
         claim(claims);
         if (!claims.isEmpty()) { // only now, because the dead letters that they have received must be reported first
@@ -107,7 +117,8 @@ class MessageBatchService {
         }
     }
 
-    private void write(List<SendJob> sends, List<SettleJob> settles, List<MessageGroupKey> turns) {
+    /** @param toLock the message groups that later steps need, which are locked together with those of this one */
+    private void write(List<SendJob> sends, List<SettleJob> settles, List<MessageGroupKey> toLock) {
         if (!sends.isEmpty()) {
             disk.require(sends.stream().mapToLong(SendJob::bytes).sum());
         }
@@ -123,7 +134,7 @@ class MessageBatchService {
                         filter(queues, Queue::isFifo),
                         filter(messages, message -> message.queue().isFifo()),
                         filter(settles, SettleJob::isFifo),
-                        turns)
+                        toLock)
                 .iterator();
         for (SendJob job : sends) {
             List<SentMessage> sent = new ArrayList<>(job.messages.size());
@@ -161,11 +172,11 @@ class MessageBatchService {
     }
 
     private List<SentMessage> writeFifo(
-            List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles, List<MessageGroupKey> turns) {
+            List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles, List<MessageGroupKey> toLock) {
         Stream<MessageGroupKey> settled =
                 settles.stream().flatMap(job -> job.receipts.stream()).map(MessageGroupKey::of);
         MessageGroupLocks locks = fifo.lock(
-                queues, messages, Stream.concat(settled, turns.stream()).toList());
+                queues, messages, Stream.concat(settled, toLock.stream()).toList());
         Times times = clocks.times();
         List<SentMessage> sent =
                 messages.isEmpty() ? List.of() : inChunks(messages, chunk -> fifo.send(locks, chunk, times));
@@ -257,6 +268,13 @@ class MessageBatchService {
 
     private static List<RoutedMessage> messages(List<SendJob> sends) {
         return sends.stream().flatMap(job -> job.messages.stream()).toList();
+    }
+
+    private static List<Confirmation> confirmations(List<ConfirmJob> jobs, boolean fifo) {
+        return jobs.stream()
+                .filter(job -> job.fifo == fifo)
+                .flatMap(job -> job.confirmations.stream())
+                .toList();
     }
 
     private static List<Settlement> settlements(List<SettleJob> settles, Times times) {

@@ -27,7 +27,7 @@ final class TakeBack {
     private final boolean followsExtensions;
     private final Consumer<List<Settled>> onCommit;
 
-    /** The transaction that has written each row's version, once it is known. */
+    /** The {@code change_id} of each row's version, once it is known. */
     private final Map<Receipt, Long> versions = new ConcurrentHashMap<>();
 
     private volatile List<Settled> results = List.of();
@@ -40,7 +40,7 @@ final class TakeBack {
         for (VisibilityChange change : changes) {
             ClaimTrace trace = change.trace();
             if (trace != null) {
-                versions.put(change.receipt(), trace.transactionId());
+                versions.put(change.receipt(), trace.changeId());
             }
         }
     }
@@ -87,7 +87,7 @@ final class TakeBack {
     private boolean isStillHeld(Receipt receipt, RowVersion row) {
         return row.receiveCount() == receipt.receiveCount()
                 && (followsExtensions || row.visibleAt() == receipt.visibleAt())
-                && versions.computeIfAbsent(receipt, first -> row.transactionId()) == row.transactionId();
+                && versions.computeIfAbsent(receipt, first -> row.changeId()) == row.changeId();
     }
 
     /** Records and reports the results of the first attempt that is known to have committed. */

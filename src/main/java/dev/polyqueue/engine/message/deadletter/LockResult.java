@@ -9,7 +9,10 @@ import java.sql.SQLException;
  */
 public enum LockResult {
     LOCKED,
-    /** Another transaction holds the lock. Dead letters stay where they are until a later attempt. */
+    /**
+     * Another transaction holds the lock, or a message's last receive may still be taken back. Dead letters stay where
+     * they are until a later attempt.
+     */
     BUSY,
     /** The target was deleted or purged. */
     GONE;

@@ -179,7 +179,7 @@ final class FifoClaim {
         Map<Long, Claimed> claimed = new HashMap<>();
         messageGroups.setHeads(plan.visited);
         deliveries
-                .claim(heads, now, this::hiddenUntil)
+                .claim(heads, now, this::hiddenUntil, this::needsConfirmation)
                 .forEach(each -> claimed.put(each.row().id(), each));
         for (List<Head> forReceiver : plan.headsByReceiver) {
             int bucket = inChannels()
@@ -193,7 +193,7 @@ final class FifoClaim {
 
     private Delivery delivery(Head head, int bucket, Claimed claimed) {
         FifoRow row = claimed.row();
-        ClaimTrace trace = new ClaimTrace(claimed.transactionId(), bucket, head.visibleAt(), null);
+        ClaimTrace trace = new ClaimTrace(claimed.changeId(), needsConfirmation(head), null);
         return request.delivery(row.message(), bucket, row.receiveCount(), row.firstReceivedAt(), now, trace);
     }
 
@@ -202,6 +202,10 @@ final class FifoClaim {
         return inChannels() && request.visibilityTimeoutMillis() == 0
                 ? Math.min(head.sentAt(), now)
                 : request.hiddenUntil(head.sentAt(), now);
+    }
+
+    private boolean needsConfirmation(Head head) {
+        return request.needsConfirmation(route, head.receives());
     }
 
     private boolean inChannels() {

@@ -15,6 +15,7 @@ import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.message.store.ClaimRequest;
+import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PurgeStep;
 import dev.polyqueue.engine.message.store.RowVersion;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -71,11 +73,12 @@ public class FifoDeliveryRepository {
      */
     private static final String INSERT = """
             INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at,
-                                       receive_count, previous_receives, first_received_at, source, attributes, body)
+                                       receive_count, previous_receives, first_received_at, source, attributes, body,
+                                       change_id, unconfirmed)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
                     unnest(:sequence::int8[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]), unnest(:sentAt::int8[]),
                     unnest(:receives::int4[]), unnest(:receives::int4[]), unnest(:firstReceivedAt::int8[]),
-                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
+                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]), DEFAULT, DEFAULT)
             """;
 
     /** Finds the message that holds each deduplication ID. The lateral {@code LIMIT} forces one index lookup per ID. */
@@ -111,14 +114,23 @@ public class FifoDeliveryRepository {
     private static final String CLAIM = MessageSql.expand("""
             UPDATE fifo_delivery AS message
             SET visible_at = key.hidden_until, receive_count = receive_count + 1,
-                first_received_at = coalesce(first_received_at, :now)
+                first_received_at = coalesce(first_received_at, :now), change_id = :changeId,
+                unconfirmed = key.unconfirmed
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                        :hiddenUntil::int8[])
-                 AS key(queue_id, consumer_group_id, message_group, sequence, hidden_until)
+                        :hiddenUntil::int8[], :unconfirmed::bool[])
+                 AS key(queue_id, consumer_group_id, message_group, sequence, hidden_until, unconfirmed)
             WHERE ${fifoMessageIsAt(key)}
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
-                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body,
-                      message.xmin AS transaction_id
+                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body
+            """);
+
+    /** Confirms the claims of messages in locked message groups. */
+    private static final String CONFIRM = MessageSql.expand("""
+            UPDATE fifo_delivery AS message SET unconfirmed = false
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                        :changeId::int8[])
+                 AS key(queue_id, consumer_group_id, message_group, sequence, change_id)
+            WHERE ${fifoMessageIsAt(key)} AND message.change_id = key.change_id
             """);
 
     /**
@@ -141,7 +153,8 @@ public class FifoDeliveryRepository {
     private static final String HIDE_RECEIVED = MessageSql.expand("""
             UPDATE fifo_delivery AS message
             SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
-                first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END
+                first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END,
+                change_id = :changeId, unconfirmed = false
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
                         :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[], :hiddenUntil::int8[],
                         :takesBack::bool[])
@@ -168,7 +181,7 @@ public class FifoDeliveryRepository {
 
     private static final String EXISTING = MessageSql.expand("""
             SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
-                   message.visible_at, message.receive_count, message.xmin AS transaction_id
+                   message.visible_at, message.receive_count, message.change_id, message.unconfirmed
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON ${fifoMessageIsAt(key)}
@@ -201,8 +214,8 @@ public class FifoDeliveryRepository {
               LIMIT :limit))
             """);
 
-    /** A message after its claim, with the ID of the claim's transaction. */
-    record Claimed(FifoRow row, long transactionId) {}
+    /** A message after its claim, with the {@code change_id} that the claim has written. */
+    record Claimed(FifoRow row, long changeId) {}
 
     /**
      * The message that was accepted with a deduplication ID.
@@ -396,7 +409,8 @@ public class FifoDeliveryRepository {
     }
 
     /** Hides messages, raises their receive count, and returns them in any order. */
-    List<Claimed> claim(List<Head> heads, long now, ToLongFunction<Head> hiddenUntil) {
+    List<Claimed> claim(List<Head> heads, long now, ToLongFunction<Head> hiddenUntil, Predicate<Head> unconfirmed) {
+        long changeId = RowVersion.newChangeId();
         List<Claimed> claimed = new ArrayList<>();
         for (QueuePartition<Head> part :
                 distribution.split(heads, head -> head.key().queueId())) {
@@ -404,11 +418,24 @@ public class FifoDeliveryRepository {
                             part.sql(jdbc, CLAIM),
                             part.rows().stream().map(Head::key).toList())
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
+                    .param("unconfirmed", booleans(part.rows(), unconfirmed))
+                    .param("changeId", changeId)
                     .param("now", now)
-                    .query((row, n) -> new Claimed(FifoRow.read(row, n), row.getLong("transaction_id")))
+                    .query((row, n) -> new Claimed(FifoRow.read(row, n), changeId))
                     .list());
         }
         return claimed;
+    }
+
+    void confirm(List<Confirmation> all) {
+        for (QueuePartition<Confirmation> part :
+                distribution.split(all, each -> each.receipt().queueId())) {
+            List<FifoKey> keys =
+                    part.rows().stream().map(each -> FifoKey.of(each.receipt())).toList();
+            withKeys(part.sql(jdbc, CONFIRM), keys)
+                    .param("changeId", longs(part.rows(), Confirmation::changeId))
+                    .update();
+        }
     }
 
     /** Deletes the messages whose receipts are still valid, and returns those receives. */
@@ -430,6 +457,7 @@ public class FifoDeliveryRepository {
             withReceipts(HIDE_RECEIVED, part)
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
                     .param("takesBack", booleans(part.rows(), Settlement::takesBackReceive))
+                    .param("changeId", RowVersion.newChangeId())
                     .query(row -> {
                         hidden.put(Received.read(row, 0), row.getLong("id"));
                     });
@@ -480,6 +508,11 @@ public class FifoDeliveryRepository {
         int deduplicationIds = purge.apply(PURGE_DEDUPLICATION_IDS).update();
         messageGroups.updateHeads(groups, now);
         return new PurgeStep(ids, Math.max(messages, deduplicationIds) < MAX_PURGED_PER_STEP);
+    }
+
+    /** Reads the state of messages in locked message groups. */
+    public Collection<RowVersion> versions(List<FifoKey> keys) {
+        return existing(keys).values();
     }
 
     /** Finds the messages that exist, in flight or not. */

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.message.store.RowVersion;
 import dev.polyqueue.engine.message.store.Settlement;
 import dev.polyqueue.engine.message.store.WatermarkCache;
@@ -219,6 +220,11 @@ public class FifoMessageProcessor {
 
     private static boolean isOnce(Settlement settlement) {
         return settlement.rule() == ReceiptRule.ONCE;
+    }
+
+    /** Confirms the claims of messages in locked message groups. */
+    public void confirm(List<Confirmation> confirmations) {
+        deliveries.confirm(confirmations);
     }
 
     /** @param maxBytes the most bytes of bodies and attributes to read */

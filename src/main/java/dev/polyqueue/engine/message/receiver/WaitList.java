@@ -103,9 +103,10 @@ final class WaitList {
      * @param receivers those that it claims for; none until its turn has come
      * @param tick the last tick before it began
      * @param startedAt on the account's clock
+     * @param realStart the same moment in real time
      * @param visibleSince see {@link ClaimRequest#visibleSince}
      */
-    private record Claim(List<Receiver> receivers, long tick, long startedAt, long visibleSince) {}
+    private record Claim(List<Receiver> receivers, long tick, long startedAt, long realStart, long visibleSince) {}
 
     /** A caller of {@link #serve}, which waits for the receivers that were due at a tick. */
     private record Barrier(long tick, CompletableFuture<Void> passed) {}
@@ -215,7 +216,7 @@ final class WaitList {
             }
             passed = remove(barriers, this::isPassed);
             start = receivers.stream().anyMatch(this::isDue);
-            claim = start ? new Claim(List.of(), ticks, clock.now(), NEVER) : null;
+            claim = start ? new Claim(List.of(), ticks, clock.now(), realClock.now(), NEVER) : null;
         }
         passed.forEach(barrier -> barrier.passed.complete(null));
         if (start) {
@@ -240,7 +241,7 @@ final class WaitList {
             int total = 0;
             for (Iterator<Receiver> each = receivers.iterator(); each.hasNext() && total < MAX_MESSAGES_PER_CLAIM; ) {
                 Receiver receiver = each.next();
-                if (!isDue(receiver) || !chosen.isEmpty() && !canJoin(receiver.request, chosen.get(0).request, total)) {
+                if (!isDue(receiver) || !chosen.isEmpty() && !canJoin(receiver, chosen.get(0), total)) {
                     continue;
                 }
                 if (hasLeft(receiver)) {
@@ -255,13 +256,13 @@ final class WaitList {
             from = queue;
             since = Math.min(visibleSince, currentClaim().visibleSince);
             visibleSince = NEVER;
-            claim = new Claim(chosen, ticks, clock.now(), since);
+            claim = new Claim(chosen, ticks, clock.now(), realClock.now(), since);
         }
         answerEmpty(gone); // a client that only seems to be gone gets an answer
         if (chosen.isEmpty()) {
             return null;
         }
-        Receive first = chosen.get(0).request;
+        Receiver first = chosen.get(0);
         ConsumerGroup consumerGroup = consumerGroup(from);
         return new ClaimRequest(
                 from,
@@ -269,15 +270,15 @@ final class WaitList {
                 key.channel,
                 key.onlyNew,
                 chosen.stream().mapToInt(receiver -> receiver.request.limit()).toArray(),
-                first.maxBytes(),
-                first.visibilityTimeoutMillis(),
+                first.request.maxBytes(),
+                first.guard.timeoutMillis(),
                 since,
                 ClaimRequest.ANY_RECEIVES);
     }
 
-    private static boolean canJoin(Receive request, Receive first, int total) {
-        return request.visibilityTimeoutMillis() == first.visibilityTimeoutMillis()
-                && total + request.limit() <= MAX_MESSAGES_PER_CLAIM;
+    private static boolean canJoin(Receiver receiver, Receiver first, int total) {
+        return receiver.guard.timeoutMillis() == first.guard.timeoutMillis()
+                && total + receiver.request.limit() <= MAX_MESSAGES_PER_CLAIM;
     }
 
     private boolean hasLeft(Receiver receiver) {
@@ -286,13 +287,17 @@ final class WaitList {
                         && !receiver.request.caller().isConnected();
     }
 
-    /** Reports the deliveries to observers. The store calls this in commit order, before the claim ends. */
+    /** Reports the deliveries that are in time to observers. Called in commit order, before the claim ends. */
     private void report(ClaimResult result) {
-        List<Receiver> served = currentClaim().receivers;
+        Claim committed = currentClaim();
         List<List<Delivery>> deliveries = result.deliveriesByReceiver();
         for (int i = 0; i < deliveries.size(); i++) {
             if (!deliveries.get(i).isEmpty()) {
-                context.observer.received(served.get(i).request, deliveries.get(i));
+                Receiver receiver = committed.receivers.get(i);
+                receiver.unreported = receiver.guard.isLate(lostMillis(committed, deliveries.get(i)));
+                if (!receiver.unreported) {
+                    context.observer.received(receiver.request, deliveries.get(i));
+                }
             }
         }
     }
@@ -323,16 +328,17 @@ final class WaitList {
     /** The result has no entry for receivers that the claim did not get to. They stay due. */
     private void deliver(Claim ended, ClaimResult result) {
         List<List<Delivery>> deliveries = result.deliveriesByReceiver();
+        boolean allAnswered = true;
         for (int i = 0; i < deliveries.size(); i++) {
             if (!deliveries.get(i).isEmpty()) {
-                answer(ended.receivers.get(i), deliveries.get(i));
+                allAnswered &= answer(ended, ended.receivers.get(i), deliveries.get(i));
             }
         }
-        if (deliveries.stream().anyMatch(List::isEmpty)) {
+        if (allAnswered && deliveries.stream().anyMatch(List::isEmpty)) {
             sleep(ended);
             lookAhead(ended.startedAt);
-        } else if (deliveries.size() < ended.receivers.size()) {
-            // Claims may spend a long time on dead letters and expired messages.
+        } else if (!allAnswered || deliveries.size() < ended.receivers.size()) {
+            // Claims may keep being late, or spend a long time on dead letters and expired messages.
             long overdue = waitsOverAt() - MAX_OVERTIME_MILLIS;
             answerEmpty(removeReceivers(receiver -> receiver.tried && receiver.realDeadline <= overdue));
         } else if (deliveries.isEmpty()) {
@@ -341,34 +347,63 @@ final class WaitList {
     }
 
     /**
-     * If the receive was canceled or its client has left meanwhile, its messages become visible again. That is decided
-     * here, before the writer's next batch, which could dead-letter them if the claim has outlasted their timeout.
+     * Hands out a receiver's messages, unless it was canceled, its client has left, or the claim was late. That is
+     * decided here, before the writer's next batch, which could dead-letter them if their timeout has ended.
+     *
+     * @return false if the receiver needs another claim
      */
-    private void answer(Receiver receiver, List<Delivery> deliveries) {
+    private boolean answer(Claim ended, Receiver receiver, List<Delivery> deliveries) {
+        if (!deliveries.getFirst().alwaysCounts() && receiver.request.caller().hasGivenUp()) {
+            receiver.answer.complete(List.of());
+        }
+        long lost = lostMillis(ended, deliveries);
+        if (!receiver.answer.isDone() && (receiver.unreported || receiver.guard.isLate(lost))) {
+            receiver.guard.retryAfter(lost);
+            markWakeUp(release(receiver, deliveries));
+            return false;
+        }
         synchronized (this) {
             receivers.remove(receiver);
             deliveredCount += deliveries.size();
         }
-        wakeAlarm.setNoLaterThan(deliveries.get(0).receipt().visibleAt());
-        if (!deliveries.get(0).alwaysCounts() && receiver.request.caller().hasGivenUp()) {
-            receiver.answer.complete(List.of());
+        wakeAlarm.setNoLaterThan(deliveries.getFirst().receipt().visibleAt());
+        if (!receiver.answer.isDone() && !receiver.request.isRemembered()) {
+            context.messageStore.confirm(queue, deliveries);
         }
         if (!receiver.answer.complete(deliveries)) {
-            Release release = Release.of(deliveries, ReceiptRule.IN_FLIGHT, true);
-            Queue from = queue;
-            long since = release.changes().stream()
-                    .mapToLong(change -> change.releasedTo(from, clock.now()))
-                    .min()
-                    .orElseThrow();
-            CompletableFuture<?> released = context.deliveryStore
-                    .changeVisibility(
-                            from,
-                            release.changes(),
-                            release.rule(),
-                            settled -> context.observer.visibilityChanged(from, release.changes(), settled))
-                    .thenRun(() -> context.waker.wake(from, consumerGroup(from), since));
-            failures.watch(released, "Cannot make undelivered messages visible again");
+            release(receiver, deliveries);
         }
+        return true;
+    }
+
+    /** How much of their visibility timeout a claim has taken. Moving a clock takes none, nor does a fault's delay. */
+    private long lostMillis(Claim from, List<Delivery> deliveries) {
+        Delivery first = deliveries.getFirst();
+        return first.alwaysCounts()
+                ? 0
+                : Math.min(
+                        realClock.now() - from.realStart,
+                        clock.now() - first.receipt().receivedAt());
+    }
+
+    /** Makes messages visible again, before this list's next claim. Returns the earliest time they can return to. */
+    private long release(Receiver receiver, List<Delivery> deliveries) {
+        Release release = Release.of(deliveries, ReceiptRule.IN_FLIGHT, true);
+        boolean reported = !receiver.unreported;
+        Queue from = queue;
+        long since = release.changes().stream()
+                .mapToLong(change -> change.releasedTo(from, clock.now()))
+                .min()
+                .orElseThrow();
+        CompletableFuture<?> released = context.deliveryStore
+                .changeVisibility(from, release.changes(), release.rule(), settled -> {
+                    if (reported) {
+                        context.observer.visibilityChanged(from, release.changes(), settled);
+                    }
+                })
+                .thenRun(() -> context.waker.wake(from, consumerGroup(from), since));
+        failures.watch(released, "Cannot make undelivered messages visible again");
+        return since;
     }
 
     /**

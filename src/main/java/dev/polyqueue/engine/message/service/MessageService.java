@@ -20,6 +20,7 @@ import dev.polyqueue.engine.message.Release;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.TimeoutGuard;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
@@ -38,6 +39,7 @@ import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -59,6 +61,10 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
     private static final FailureLog failures = new FailureLog(MessageService.class);
 
     private static final int MAX_TRIES = 10;
+
+    /** The third claim is the first for which a {@link TimeoutGuard} adds the lost time. */
+    private static final int MAX_LATE_CLAIMS = 3;
+
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
     private final MessageStore store;
@@ -180,10 +186,10 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
      */
     public CompletableFuture<List<Delivery>> receive(Receive receive) {
         observer.polled(receive);
-        String attemptId = receive.queue().isFifo() ? receive.attemptId() : null;
-        if (attemptId == null) {
+        if (!receive.isRemembered()) {
             return receivers.claimOrWait(receive);
         }
+        String attemptId = Objects.requireNonNull(receive.attemptId());
         return store.repeatAttempt(
                         receive.queue(), receive.consumerGroup(), attemptId, receive.visibilityTimeoutMillis())
                 .thenCompose(attempt -> {
@@ -193,32 +199,48 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                     if (attempt instanceof Attempt.NotRepeatable) {
                         return CompletableFuture.failedFuture(new AttemptNotRepeatableException());
                     }
-                    return receivers
-                            .claimOrWait(receive)
-                            .thenCompose(deliveries -> remember(receive, attemptId, deliveries));
+                    return claimAndRemember(
+                            receive, new TimeoutGuard(receive.visibilityTimeoutMillis()), MAX_LATE_CLAIMS);
                 });
     }
 
-    private CompletableFuture<List<Delivery>> remember(Receive receive, String attemptId, List<Delivery> claimed) {
-        if (claimed.isEmpty()) {
-            return CompletableFuture.completedFuture(claimed);
-        }
+    private CompletableFuture<List<Delivery>> claimAndRemember(Receive receive, TimeoutGuard guard, int claimsLeft) {
+        return receivers
+                .claimOrWait(receive)
+                .thenCompose(claimed -> claimed.isEmpty()
+                        ? CompletableFuture.completedFuture(claimed)
+                        : remember(receive, claimed, guard, claimsLeft));
+    }
+
+    /** Remembering is a second commit before the response, which can be late just as the claim's can. */
+    private CompletableFuture<List<Delivery>> remember(
+            Receive receive, List<Delivery> claimed, TimeoutGuard guard, int claimsLeft) {
+        Queue queue = receive.queue();
+        String attemptId = Objects.requireNonNull(receive.attemptId());
         List<Delivery> deliveries =
                 claimed.stream().map(each -> each.inAttempt(attemptId)).toList();
-        Runnable takeBack = () -> release(receive.queue(), deliveries, ReceiptRule.IN_FLIGHT, true);
+        Runnable takeBack = () -> release(queue, deliveries, ReceiptRule.IN_FLIGHT, true);
         List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
-        return store.rememberAttempt(receive.queue(), receive.consumerGroup(), attemptId, receipts)
+        long startedAt = clocks.now(queue.account());
+        long realStart = clocks.service().now();
+        return store.rememberAttempt(queue, receive.consumerGroup(), attemptId, receipts)
                 .whenComplete((remembered, failure) -> {
                     if (failure != null) {
                         takeBack.run();
                     }
                 })
-                .thenApply(remembered -> {
-                    if (!receive.caller().hasGivenUp()) {
-                        return deliveries;
+                .thenCompose(remembered -> {
+                    boolean gaveUp = receive.caller().hasGivenUp();
+                    long lost = Math.min(clocks.service().now() - realStart, clocks.now(queue.account()) - startedAt);
+                    if (!gaveUp && !guard.isLate(lost)) {
+                        store.confirm(queue, deliveries);
+                        return CompletableFuture.completedFuture(deliveries);
                     }
-                    takeBack.run(); // now, so that it precedes the client's next attempt
-                    return List.of();
+                    takeBack.run(); // now, so that it precedes the next claim
+                    guard.retryAfter(lost);
+                    return gaveUp || claimsLeft == 1
+                            ? CompletableFuture.completedFuture(List.of())
+                            : claimAndRemember(receive.again(guard.timeoutMillis()), guard, claimsLeft - 1);
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Receipt;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -27,6 +28,17 @@ public record DeliveryKey(long queueId, int consumerGroupId, int bucket, long vi
                 row.getInt("bucket"),
                 row.getLong("visible_at"),
                 row.getLong("id"),
+                ANY_COUNT);
+    }
+
+    /** The position in a receipt. The result matches any receive count. */
+    static DeliveryKey of(Receipt receipt) {
+        return new DeliveryKey(
+                receipt.queueId(),
+                receipt.consumerGroupId(),
+                receipt.bucket(),
+                receipt.visibleAt(),
+                receipt.id(),
                 ANY_COUNT);
     }
 

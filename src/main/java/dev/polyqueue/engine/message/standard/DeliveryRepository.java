@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.store.ClaimRequest;
+import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PurgeStep;
 import dev.polyqueue.engine.message.store.RowVersion;
@@ -54,12 +55,12 @@ public class DeliveryRepository {
     private static final String INSERT = MessageSql.expand("""
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
                                   message_group_hash, attributes, body,
-                                  receive_count, previous_receives, first_received_at, source)
+                                  receive_count, previous_receives, first_received_at, source, change_id, unconfirmed)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
                     unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:channel::text[]),
                     unnest(array_replace(:messageGroupHash::int8[], ${noMessageGroup}, NULL)),
                     unnest(:attributes::bytea[]), unnest(:body::bytea[]),
-                    DEFAULT, DEFAULT, DEFAULT, DEFAULT)
+                    DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
             """, Map.of("noMessageGroup", NewDelivery.NO_MESSAGE_GROUP));
 
     private static final String INSERT_PAYLOADS = """
@@ -151,15 +152,17 @@ public class DeliveryRepository {
             WITH claimed AS (
               UPDATE delivery
               SET bucket = key.next_bucket, visible_at = key.hidden_until, receive_count = receive_count + 1,
-                  first_received_at = coalesce(first_received_at, key.now)
+                  first_received_at = coalesce(first_received_at, key.now), change_id = :changeId,
+                  unconfirmed = key.unconfirmed
               FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
-                          :id::int8[], :nextBucket::int4[], :hiddenUntil::int8[], :now::int8[])
-                   AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
+                          :id::int8[], :nextBucket::int4[], :hiddenUntil::int8[], :now::int8[], :unconfirmed::bool[])
+                   AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now,
+                          unconfirmed)
               WHERE ${deliveryIsAt(key)}
-              RETURNING delivery.*, delivery.xmin AS transaction_id)
+              RETURNING delivery.*)
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
                    coalesce(claimed.attributes, shared.attributes) AS attributes,
-                   coalesce(claimed.body, shared.body) AS body, queue_id, consumer_group_id, transaction_id
+                   coalesce(claimed.body, shared.body) AS body, queue_id, consumer_group_id
             FROM claimed LEFT JOIN LATERAL (
               SELECT attributes, body FROM payload
               WHERE claimed.body IS NULL AND ${inPartition(queue_id)} AND queue_id = claimed.queue_id
@@ -193,12 +196,42 @@ public class DeliveryRepository {
     private static final String HIDE = MessageSql.expand("""
             UPDATE delivery
             SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
-                first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END
+                first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END,
+                change_id = :changeId, unconfirmed = false
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
                         :id::int8[], :receives::int4[], :hiddenUntil::int8[], :takesBack::bool[])
                  AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until, takes_back)
             WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
+            """);
+
+    /** Confirms claims. A row that another transaction has locked is about to be settled, so it is skipped. */
+    private static final String CONFIRM = MessageSql.expand("""
+            UPDATE delivery SET unconfirmed = false
+            WHERE change_id = ANY (:changeId::int8[]) AND ${lockedAtPositions}
+            """);
+
+    /**
+     * Waits for the transactions that are writing to the given positions, and returns those that are vacant. Only an
+     * insertion can wait for a row that is not committed yet. {@link #DELETE_PLACEHOLDERS} must follow.
+     */
+    private static final String INSERT_PLACEHOLDERS = """
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
+                                  message_group_hash, attributes, body,
+                                  receive_count, previous_receives, first_received_at, source, change_id, unconfirmed)
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
+                    unnest(:id::int8[]), 0, DEFAULT, DEFAULT, DEFAULT, DEFAULT,
+                    DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
+            ON CONFLICT DO NOTHING
+            RETURNING queue_id, consumer_group_id, bucket, visible_at, id
+            """;
+
+    /** Unlike {@link #DELETE}, it keeps the entries in {@code moved_delivery}, which belong to the real deliveries. */
+    private static final String DELETE_PLACEHOLDERS = MessageSql.expand("""
+            DELETE FROM delivery
+            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                  AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+            WHERE ${deliveryIsAt(key)}
             """);
 
     /** Finds deliveries at the positions that {@link #RECORD_MOVED} has stored, or else at the given ones. */
@@ -225,7 +258,7 @@ public class DeliveryRepository {
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                  AS key(queue_id, consumer_group_id, bucket, visible_at, id)
             CROSS JOIN LATERAL (
-              SELECT queue_id, consumer_group_id, bucket, visible_at, id, receive_count, xmin AS transaction_id
+              SELECT queue_id, consumer_group_id, bucket, visible_at, id, receive_count, change_id, unconfirmed
               FROM delivery WHERE ${deliveryIsAt(key)}
               LIMIT 1 FOR UPDATE) AS found
             """);
@@ -256,10 +289,10 @@ public class DeliveryRepository {
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count,
                                   previous_receives, first_received_at, source, channel, message_group_hash,
-                                  attributes, body)
+                                  attributes, body, change_id, unconfirmed)
             SELECT :targetQueueId, :targetConsumerGroupId, removed.bucket, :now, removed.id, removed.sent_at,
                    removed.receive_count, removed.receive_count, removed.first_received_at, :source, removed.channel,
-                   removed.message_group_hash, removed.attributes, removed.body
+                   removed.message_group_hash, removed.attributes, removed.body, NULL::int8, NULL::bool
             FROM removed
             """);
 
@@ -308,8 +341,8 @@ public class DeliveryRepository {
               LIMIT search.wanted) AS found
             """);
 
-    /** A delivery after its claim, with the ID of the claim's transaction. */
-    record Claimed(DeliveryRow row, long transactionId) {}
+    /** A delivery after its claim, with the {@code change_id} that the claim has written. */
+    record Claimed(DeliveryRow row, long changeId) {}
 
     /** The content of a message that went to several consumer groups, which is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
@@ -430,6 +463,7 @@ public class DeliveryRepository {
     Map<DeliveryId, Claimed> claim(List<SelectedDelivery> all) {
         Map<DeliveryId, Claimed> claimed = new HashMap<>();
         List<DeliveryKey> receivedAgain = new ArrayList<>();
+        long changeId = RowVersion.newChangeId();
         for (QueuePartition<SelectedDelivery> part :
                 distribution.split(all, selected -> selected.key().queueId())) {
             List<SelectedDelivery> rows = part.rows();
@@ -439,6 +473,8 @@ public class DeliveryRepository {
                     .param("nextBucket", ints(rows, SelectedDelivery::nextBucket))
                     .param("hiddenUntil", longs(rows, SelectedDelivery::hiddenUntil))
                     .param("now", longs(rows, SelectedDelivery::now))
+                    .param("unconfirmed", booleans(rows, SelectedDelivery::unconfirmed))
+                    .param("changeId", changeId)
                     .query(result -> {
                         DeliveryRow row = DeliveryRow.read(result, 0);
                         DeliveryKey key = new DeliveryKey(
@@ -448,7 +484,7 @@ public class DeliveryRepository {
                                 row.visibleAt(),
                                 row.id(),
                                 row.receiveCount());
-                        claimed.put(key.deliveryId(), new Claimed(row, result.getLong("transaction_id")));
+                        claimed.put(key.deliveryId(), new Claimed(row, changeId));
                         if (row.receiveCount() > 1) {
                             receivedAgain.add(key);
                         }
@@ -491,6 +527,7 @@ public class DeliveryRepository {
                     .param(
                             "takesBack",
                             booleans(part.rows(), key -> change.apply(key).takesBackReceive()))
+                    .param("changeId", RowVersion.newChangeId())
                     .query(DeliveryKey::read)
                     .list());
         }
@@ -508,6 +545,36 @@ public class DeliveryRepository {
             });
         }
         return keys;
+    }
+
+    void confirm(List<Confirmation> all) {
+        for (QueuePartition<Confirmation> part :
+                distribution.split(all, each -> each.receipt().queueId())) {
+            List<DeliveryKey> keys = part.rows().stream()
+                    .map(each -> DeliveryKey.of(each.receipt()))
+                    .toList();
+            withKeys(part.sql(jdbc, CONFIRM), keys)
+                    .param("changeId", longs(part.rows(), Confirmation::changeId))
+                    .update();
+        }
+    }
+
+    /** Waits until the transactions have ended that are moving a delivery to or from one of the given positions. */
+    void awaitWriters(Collection<DeliveryKey> keys) {
+        List<DeliveryKey> sorted = keys.stream().sorted(DeliveryKey.ORDER).toList();
+        List<DeliveryKey> vacant = new ArrayList<>();
+        for (QueuePartition<DeliveryKey> part : distribution.split(sorted, DeliveryKey::queueId)) {
+            StatementSpec insert = part.insert(jdbc, INSERT_PLACEHOLDERS, longs(part.rows(), DeliveryKey::queueId));
+            vacant.addAll(withKeys(insert, part.rows()).query(DeliveryKey::read).list());
+        }
+        for (QueuePartition<DeliveryKey> part : distribution.split(vacant, DeliveryKey::queueId)) {
+            withKeys(DELETE_PLACEHOLDERS, part).update();
+        }
+    }
+
+    /** Reads the state of deliveries that this transaction has locked. */
+    public Collection<RowVersion> versions(List<DeliveryKey> keys) {
+        return lock(keys).values();
     }
 
     /** Locks the deliveries with the given keys, whatever their receive count, and returns those that were found. */

@@ -178,19 +178,20 @@ final class StandardClaim {
                     .toList();
             locked = fairScheduler.choose(request, now, oldest, wanted, this::isDeliverable);
         }
-        Stream<DeliveryKey> keys = selectDeliverable(locked, wanted).stream();
+        Stream<LockedDelivery> rows = selectDeliverable(locked, wanted).stream();
         return (bucketing == Bucketing.RECEIVE_STATE && !fair
-                        ? keys.sorted(Comparator.comparingLong(DeliveryKey::id))
-                        : keys)
-                .map(key -> new SelectedDelivery(key, request, now))
+                        ? rows.sorted(Comparator.comparingLong(row -> row.key().id()))
+                        : rows)
+                .map(row ->
+                        new SelectedDelivery(row.key(), request, now, request.needsConfirmation(route, row.receives())))
                 .toList();
     }
 
     /** Divides the claimed messages among the receivers of the current search. */
     void deliver(List<SelectedDelivery> selected, Map<DeliveryId, Claimed> rows) {
         List<Delivery> claimed = selected.stream()
-                .map(SelectedDelivery::key)
-                .map(from -> delivery(from, Objects.requireNonNull(rows.get(from.deliveryId()))))
+                .map(each -> delivery(
+                        each, Objects.requireNonNull(rows.get(each.key().deliveryId()))))
                 .toList();
         for (int from = 0; from < claimed.size(); ) {
             int to = Math.min(from + request.limits()[deliveriesByReceiver.size()], claimed.size());
@@ -207,9 +208,9 @@ final class StandardClaim {
         }
     }
 
-    private Delivery delivery(DeliveryKey from, Claimed claimed) {
+    private Delivery delivery(SelectedDelivery selected, Claimed claimed) {
         DeliveryRow row = claimed.row();
-        ClaimTrace trace = new ClaimTrace(claimed.transactionId(), from.bucket(), from.visibleAt(), null);
+        ClaimTrace trace = new ClaimTrace(claimed.changeId(), selected.unconfirmed(), null);
         return request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now, trace);
     }
 
@@ -255,7 +256,7 @@ final class StandardClaim {
     }
 
     /** Returns the deliveries to claim, and removes the expired messages and dead letters that come before them. */
-    private List<DeliveryKey> selectDeliverable(List<LockedDelivery> locked, int wanted) {
+    private List<LockedDelivery> selectDeliverable(List<LockedDelivery> locked, int wanted) {
         Plan plan = new Plan(locked, wanted, false);
         LockResult target = route == null || plan.exhausted.isEmpty()
                 ? LockResult.LOCKED
@@ -290,7 +291,7 @@ final class StandardClaim {
     /** Decides, without any statement, what happens to the locked deliveries. */
     private final class Plan {
 
-        final List<DeliveryKey> selected = new ArrayList<>();
+        final List<LockedDelivery> selected = new ArrayList<>();
         final List<DeliveryKey> expired = new ArrayList<>();
         final List<ExhaustedMessage> exhausted = new ArrayList<>();
         long selectedBytes;
@@ -316,7 +317,7 @@ final class StandardClaim {
                         removedBytes += row.bytes();
                     }
                 } else if (fits(row)) {
-                    selected.add(key);
+                    selected.add(row);
                     selectedBytes += row.bytes();
                 } else {
                     full = true;

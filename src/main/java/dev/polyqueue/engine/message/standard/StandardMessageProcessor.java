@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -15,6 +14,7 @@ import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.message.store.RowVersion;
 import dev.polyqueue.engine.message.store.Settlement;
@@ -97,22 +97,15 @@ public class StandardMessageProcessor {
     /**
      * Locks the messages of take-backs, and returns those that still exist by their receipts.
      *
-     * <p>A commit whose outcome is unknown may still be running. It has locked the position that the message had
-     * before, so a first statement waits there, and only a later one can see the result.
+     * <p>A commit whose outcome is unknown may still be running, and may even contain the message's send. So a first
+     * statement waits at the position in the receipt, and only a later one can see the result.
      */
     public Map<Receipt, RowVersion> lockForTakeBack(List<VisibilityChange> takeBacks) {
-        deliveries.lock(takeBacks.stream()
-                .map(each -> {
-                    ClaimTrace trace = each.trace();
-                    return trace == null
-                            ? keyOf(each.receipt())
-                            : keyOf(each.receipt(), trace.fromBucket(), trace.fromVisibleAt());
-                })
-                .toList());
         List<Receipt> receipts =
                 takeBacks.stream().map(VisibilityChange::receipt).toList();
-        List<DeliveryKey> keys = new ArrayList<>(
-                receipts.stream().map(StandardMessageProcessor::keyOf).toList());
+        List<DeliveryKey> keys =
+                new ArrayList<>(receipts.stream().map(DeliveryKey::of).toList());
+        deliveries.awaitWriters(keys);
         keys.addAll(deliveries.locate(keys).values());
         Map<DeliveryId, RowVersion> rows = deliveries.lock(keys);
         Map<Receipt, RowVersion> found = new HashMap<>();
@@ -125,13 +118,8 @@ public class StandardMessageProcessor {
         return found;
     }
 
-    private static DeliveryKey keyOf(Receipt receipt) {
-        return keyOf(receipt, receipt.bucket(), receipt.visibleAt());
-    }
-
-    private static DeliveryKey keyOf(Receipt receipt, int bucket, long visibleAt) {
-        return new DeliveryKey(
-                receipt.queueId(), receipt.consumerGroupId(), bucket, visibleAt, receipt.id(), DeliveryKey.ANY_COUNT);
+    public void confirm(List<Confirmation> confirmations) {
+        deliveries.confirm(confirmations);
     }
 
     /**

@@ -124,14 +124,7 @@ final class StandardSettlement {
     }
 
     private static DeliveryKey keyInReceipt(Settlement settlement) {
-        Receipt receipt = settlement.receipt();
-        return new DeliveryKey(
-                receipt.queueId(),
-                receipt.consumerGroupId(),
-                receipt.bucket(),
-                receipt.visibleAt(),
-                receipt.id(),
-                requiredCount(settlement));
+        return DeliveryKey.of(settlement.receipt()).withReceiveCount(requiredCount(settlement));
     }
 
     private static int requiredCount(Settlement settlement) {

@@ -79,6 +79,19 @@ public record ClaimRequest(
     }
 
     /**
+     * Whether claiming a message leaves it {@linkplain RowVersion#unconfirmed unconfirmed}. A timeout of 0 has ended by
+     * the time of any response, so its dead letter waits for nothing.
+     *
+     * @param route null if the consumer group has none
+     * @param receives how often the message was received from this queue before
+     */
+    public boolean needsConfirmation(@Nullable DeadLetterRoute route, int receives) {
+        return route != null
+                && visibilityTimeoutMillis > 0
+                && receives + 1 >= route.target().maxReceiveCount();
+    }
+
+    /**
      * Builds the delivery and the receipt of a message that was claimed for this request.
      *
      * @param bucket the bucket that the message is in after the claim

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.store;
 
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
@@ -39,6 +40,13 @@ public interface MessageStore {
     /** Remembers for five minutes which messages a receive of a FIFO queue returned. */
     CompletableFuture<Boolean> rememberAttempt(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts);
+
+    /**
+     * Confirms those of the deliveries that {@linkplain dev.polyqueue.engine.message.ClaimTrace#unconfirmed need it}.
+     * Call it just before they are handed out, and do not wait for the commit, which could stall like the claim's. If
+     * it fails, other servers only move their dead letters later.
+     */
+    void confirm(Queue queue, List<Delivery> deliveries);
 
     /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     CompletableFuture<?> awaitWrites(Queue queue);

@@ -334,9 +334,9 @@ class WaitListTest {
         @Test
         void aLongPollWhoseDeadlinePassesDuringItsClaimGetsTheMessagesOfTheClaim() {
             send("a");
-            var poll = receive(1, WAIT);
+            var poll = receive(1, 1_000);
             RunningClaim claim = store.beginClaim();
-            clock.pass(WAIT);
+            clock.pass(1_000);
             assertThat(poll).isNotDone();
 
             claim.succeed();
@@ -753,6 +753,109 @@ class WaitListTest {
             messages.send(purged, List.of(message("a")));
             store.runClaims();
             assertThat(bodies(waiting)).containsExactly("a");
+        }
+    }
+
+    @Nested
+    class SlowCommits {
+
+        @ParameterizedTest
+        @CsvSource({"30000, 3001", "4000, 6000", "1000, 251"})
+        void aLateReceiveIsTakenBackAndClaimedAgain(long timeout, long stall) {
+            send("a");
+            var receive = receive(1, timeout, 0, () -> true);
+            var second = receive(1, timeout, 0, () -> true);
+
+            claimFor(stall);
+            assertThat(receive).isNotDone();
+            store.runClaims();
+
+            assertThat(bodies(receive)).containsExactly("a");
+            assertThat(receive.join().getFirst().receiveCount()).isEqualTo(1);
+            assertThat(timeLeft(receive)).isEqualTo(timeout);
+            assertThat(bodies(second)).isEmpty();
+        }
+
+        @ParameterizedTest
+        @CsvSource({"30000, 3000", "1000, 250", "0, 6000"})
+        void aReceiveThatHasLostLittleIsHandedOut(long timeout, long stall) {
+            send("a");
+            var receive = receive(1, timeout, 0, () -> true);
+
+            claimFor(stall);
+
+            assertThat(bodies(receive)).containsExactly("a");
+        }
+
+        @Test
+        void aFrozenClockLosesNothing() {
+            clocks.freeze(KEY.account());
+            send("a");
+            var receive = receive(1, 0);
+
+            claimFor(2 * TIMEOUT);
+
+            assertThat(bodies(receive)).containsExactly("a");
+        }
+
+        @Test
+        void aMovedClockLosesNothing() {
+            send("a");
+            var receive = receive(1, 0);
+            RunningClaim claim = store.beginClaim();
+
+            clocks.advance(KEY.account(), Duration.ofHours(1));
+            claim.succeed();
+
+            assertThat(bodies(receive)).containsExactly("a");
+        }
+
+        @Test
+        void aReceiveThatAFaultHasHitIsHandedOut() {
+            send("a");
+            var receive = receive(1, 0);
+            RunningClaim claim = store.beginClaim();
+
+            clock.pass(TIMEOUT);
+            claim.succeedWithFault();
+
+            assertThat(bodies(receive)).containsExactly("a");
+        }
+
+        @Test
+        void onADatabaseThatStaysSlowTheThirdClaimAddsTheLostTime() {
+            send("a");
+            var receive = receive(1, 1_000, 0, () -> true);
+
+            claimFor(2_000);
+            claimFor(1_500);
+            claimFor(1_500);
+
+            assertThat(timeLeft(receive)).isEqualTo(1_000);
+        }
+
+        @Test
+        void anOverdueReceiveEndsEmptyAndCostsNoAttempt() {
+            send("a");
+            var overdue = receive(1, 0);
+
+            claimFor(8_000);
+            assertThat(bodies(overdue)).isEmpty();
+
+            var next = receive(1, 0);
+            store.runClaims();
+            assertThat(next.join()).extracting(Delivery::receiveCount).containsExactly(1);
+        }
+
+        private void claimFor(long millis) {
+            RunningClaim claim = store.beginClaim();
+            clock.pass(millis);
+            claim.succeed();
+        }
+
+        private long timeLeft(CompletableFuture<List<Delivery>> receive) {
+            assertThat(receive).isCompleted();
+            return receive.join().getFirst().receipt().visibleAt() - clock.now();
         }
     }
 

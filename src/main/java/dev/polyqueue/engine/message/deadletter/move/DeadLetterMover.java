@@ -57,6 +57,7 @@ public class DeadLetterMover implements DeadLetterSink {
     private final CommitOrder commitOrder;
     private final Map<Provider, DeadLetterFormat> formats;
     private final ApplicationEventPublisher events;
+    private final UnconfirmedReceiveTracker unconfirmed;
 
     DeadLetterMover(
             DeadLetterRouter router,
@@ -68,7 +69,8 @@ public class DeadLetterMover implements DeadLetterSink {
             MemoryBudget memory,
             CommitOrder commitOrder,
             List<DeadLetterFormat> formats,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            UnconfirmedReceiveTracker unconfirmed) {
         this.router = router;
         this.repository = repository;
         this.standard = standard;
@@ -79,6 +81,7 @@ public class DeadLetterMover implements DeadLetterSink {
         this.commitOrder = commitOrder;
         this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::provider, format -> format));
         this.events = events;
+        this.unconfirmed = unconfirmed;
     }
 
     @Override
@@ -124,6 +127,12 @@ public class DeadLetterMover implements DeadLetterSink {
 
     @Override
     public LockResult move(DeadLetterRoute route, List<ExhaustedMessage> messages, long now) {
+        if (unconfirmed.mustWaitFor(
+                route.source().isFifo()
+                        ? fifo.versions(fifoKeys(route, messages))
+                        : standard.versions(deliveryKeys(route, messages)))) {
+            return LockResult.BUSY;
+        }
         LockResult target = route.policy().createsNewMessage()
                 ? moveAsNewMessages(route, messages, now)
                 : moveUnchanged(route, messages, now);

@@ -160,11 +160,11 @@ class DeadLetterRepository {
      */
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body,
-                                  visible_at,
+                                  visible_at, change_id, unconfirmed,
                                   receive_count, previous_receives, first_received_at, channel, message_group_hash)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]),
                     unnest(:sentAt::int8[]), unnest(:source::text[]), unnest(:attributes::bytea[]),
-                    unnest(:body::bytea[]), :now,
+                    unnest(:body::bytea[]), :now, DEFAULT, DEFAULT,
                     DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
             """;
 
