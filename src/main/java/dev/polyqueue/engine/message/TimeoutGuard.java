@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.message;
 
 /**
- * Keeps one receive from being handed out after a slow commit has used up a real part of its visibility timeout. Such a
- * receive is taken back and claimed again.
+ * Keeps a receive from being handed out after a slow commit has used up a real part of its visibility timeout. Such a
+ * receive is tried again.
  *
- * <p>After one slow commit, the next is probably quick. After two, the database is slow and no claim would ever be in
- * time, so the next one asks for the lost time on top.
+ * <p>After one slow commit, the next is probably quick. After two in a row, the database is slow and no claim would
+ * ever be in time, so claims ask for the lost time on top until one is quick.
  */
 public final class TimeoutGuard {
 
@@ -14,27 +14,31 @@ public final class TimeoutGuard {
 
     private static final long MIN_TOLERANCE_MILLIS = 250;
 
-    private final long wantedMillis;
     private long lastLossMillis;
-    private long extraMillis;
-
-    public TimeoutGuard(long wantedMillis) {
-        this.wantedMillis = wantedMillis;
-    }
+    private long expectedLossMillis;
 
     /** The visibility timeout to claim with. */
-    public long timeoutMillis() {
-        return wantedMillis + extraMillis;
+    public long timeoutMillis(long wantedMillis) {
+        return wantedMillis + extraMillis(wantedMillis);
     }
 
-    /** Whether a claim with {@link #timeoutMillis} has lost too much. A timeout of 0 has nothing to lose. */
-    public boolean isLate(long lostMillis) {
-        return wantedMillis > 0 && lostMillis - extraMillis > Math.max(MIN_TOLERANCE_MILLIS, wantedMillis * TOLERANCE);
+    /** Whether a claim with {@link #timeoutMillis} has lost too much. */
+    public boolean isLate(long wantedMillis, long lostMillis) {
+        return isTooMuch(wantedMillis, lostMillis - extraMillis(wantedMillis));
     }
 
-    /** Prepares for the next claim, after one that {@linkplain #isLate was late}. */
-    public void retryAfter(long lostMillis) {
-        extraMillis = Math.min(lostMillis, lastLossMillis);
+    /** Prepares for the next claim, after one that has found messages. */
+    public void recordLoss(long lostMillis) {
+        expectedLossMillis = Math.min(lostMillis, lastLossMillis);
         lastLossMillis = lostMillis;
+    }
+
+    private long extraMillis(long wantedMillis) {
+        return isTooMuch(wantedMillis, expectedLossMillis) ? expectedLossMillis : 0;
+    }
+
+    /** A timeout of 0 has nothing to lose. */
+    private static boolean isTooMuch(long wantedMillis, long lostMillis) {
+        return wantedMillis > 0 && lostMillis > Math.max(MIN_TOLERANCE_MILLIS, wantedMillis * TOLERANCE);
     }
 }

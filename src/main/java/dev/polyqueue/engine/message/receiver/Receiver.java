@@ -2,7 +2,6 @@ package dev.polyqueue.engine.message.receiver;
 
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.TimeoutGuard;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,9 +23,6 @@ final class Receiver {
     /** Whether a claim has been tried for it. Until then, its client counts as connected. */
     boolean tried;
 
-    /** Only the running claim uses this and the next field. */
-    final TimeoutGuard guard;
-
     /** Whether the running claim was late by its commit, so that observers have not heard of its messages. */
     boolean unreported;
 
@@ -34,7 +30,6 @@ final class Receiver {
             Receive request, CompletableFuture<List<Delivery>> answer, long arrival, long deadline, long realDeadline) {
         this.request = request;
         this.answer = answer;
-        this.guard = new TimeoutGuard(request.visibilityTimeoutMillis());
         this.arrival = arrival;
         this.deadline = deadline;
         this.realDeadline = realDeadline;

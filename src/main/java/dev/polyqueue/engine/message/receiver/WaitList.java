@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Release;
+import dev.polyqueue.engine.message.TimeoutGuard;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.DeliveryStore;
@@ -28,6 +29,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -54,6 +56,9 @@ final class WaitList {
 
     private static final int MAX_MESSAGES_PER_CLAIM = 256;
     private static final long IDLE_MILLIS = 60_000;
+
+    /** Keeps what {@link #guard} has learned for a consumer that polls rarely, and has got nothing so far. */
+    private static final long IDLE_AFTER_LATE_CLAIM_MILLIS = 86_400_000;
 
     /** How long a receive may run beyond its wait time. SDKs allow more than this beyond the longest long poll. */
     private static final long MAX_OVERTIME_MILLIS = 8_000;
@@ -132,6 +137,11 @@ final class WaitList {
     private long visibleSince = NEVER;
     /** Whether {@link #wakeAlarm} is known to be set for the next hidden message. */
     private boolean lookedAhead;
+
+    /** Shared by all receivers, because one may be overdue before its third claim. Only the running claim uses it. */
+    private final TimeoutGuard guard = new TimeoutGuard();
+    /** Whether the latest claim that found messages was late. */
+    private boolean wasLate;
 
     private long lastArrivalAt;
     private long deliveredCount;
@@ -271,13 +281,13 @@ final class WaitList {
                 key.onlyNew,
                 chosen.stream().mapToInt(receiver -> receiver.request.limit()).toArray(),
                 first.request.maxBytes(),
-                first.guard.timeoutMillis(),
+                guard.timeoutMillis(first.request.visibilityTimeoutMillis()),
                 since,
                 ClaimRequest.ANY_RECEIVES);
     }
 
     private static boolean canJoin(Receiver receiver, Receiver first, int total) {
-        return receiver.guard.timeoutMillis() == first.guard.timeoutMillis()
+        return receiver.request.visibilityTimeoutMillis() == first.request.visibilityTimeoutMillis()
                 && total + receiver.request.limit() <= MAX_MESSAGES_PER_CLAIM;
     }
 
@@ -294,7 +304,7 @@ final class WaitList {
         for (int i = 0; i < deliveries.size(); i++) {
             if (!deliveries.get(i).isEmpty()) {
                 Receiver receiver = committed.receivers.get(i);
-                receiver.unreported = receiver.guard.isLate(lostMillis(committed, deliveries.get(i)));
+                receiver.unreported = isLate(committed, receiver, deliveries.get(i));
                 if (!receiver.unreported) {
                     context.observer.received(receiver.request, deliveries.get(i));
                 }
@@ -328,11 +338,19 @@ final class WaitList {
     /** The result has no entry for receivers that the claim did not get to. They stay due. */
     private void deliver(Claim ended, ClaimResult result) {
         List<List<Delivery>> deliveries = result.deliveriesByReceiver();
+        OptionalLong lost = deliveries.stream()
+                .filter(each -> !each.isEmpty())
+                .mapToLong(each -> lostMillis(ended, each))
+                .max();
         boolean allAnswered = true;
         for (int i = 0; i < deliveries.size(); i++) {
             if (!deliveries.get(i).isEmpty()) {
                 allAnswered &= answer(ended, ended.receivers.get(i), deliveries.get(i));
             }
+        }
+        if (lost.isPresent()) {
+            guard.recordLoss(lost.getAsLong());
+            wasLate = !allAnswered;
         }
         if (allAnswered && deliveries.stream().anyMatch(List::isEmpty)) {
             sleep(ended);
@@ -356,9 +374,7 @@ final class WaitList {
         if (!deliveries.getFirst().alwaysCounts() && receiver.request.caller().hasGivenUp()) {
             receiver.answer.complete(List.of());
         }
-        long lost = lostMillis(ended, deliveries);
-        if (!receiver.answer.isDone() && (receiver.unreported || receiver.guard.isLate(lost))) {
-            receiver.guard.retryAfter(lost);
+        if (!receiver.answer.isDone() && (receiver.unreported || isLate(ended, receiver, deliveries))) {
             markWakeUp(release(receiver, deliveries));
             return false;
         }
@@ -374,6 +390,10 @@ final class WaitList {
             release(receiver, deliveries);
         }
         return true;
+    }
+
+    private boolean isLate(Claim from, Receiver receiver, List<Delivery> deliveries) {
+        return guard.isLate(receiver.request.visibilityTimeoutMillis(), lostMillis(from, deliveries));
     }
 
     /** How much of their visibility timeout a claim has taken. Moving a clock takes none, nor does a fault's delay. */
@@ -554,9 +574,11 @@ final class WaitList {
         return deliveredCount;
     }
 
-    /** Whether it is empty, and no receiver has arrived for a minute. */
+    /** Whether it is empty, and no receiver has arrived for a while. */
     synchronized boolean isIdle() {
-        return receivers.isEmpty() && claim == null && realClock.now() - lastArrivalAt >= IDLE_MILLIS;
+        return receivers.isEmpty()
+                && claim == null
+                && realClock.now() - lastArrivalAt >= (wasLate ? IDLE_AFTER_LATE_CLAIM_MILLIS : IDLE_MILLIS);
     }
 
     private ConsumerGroup consumerGroup(Queue from) {

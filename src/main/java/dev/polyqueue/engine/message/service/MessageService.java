@@ -199,14 +199,16 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                     if (attempt instanceof Attempt.NotRepeatable) {
                         return CompletableFuture.failedFuture(new AttemptNotRepeatableException());
                     }
-                    return claimAndRemember(
-                            receive, new TimeoutGuard(receive.visibilityTimeoutMillis()), MAX_LATE_CLAIMS);
+                    return claimAndRemember(receive, new TimeoutGuard(), MAX_LATE_CLAIMS);
                 });
     }
 
     private CompletableFuture<List<Delivery>> claimAndRemember(Receive receive, TimeoutGuard guard, int claimsLeft) {
+        Receive next = claimsLeft == MAX_LATE_CLAIMS
+                ? receive
+                : receive.again(guard.timeoutMillis(receive.visibilityTimeoutMillis()));
         return receivers
-                .claimOrWait(receive)
+                .claimOrWait(next)
                 .thenCompose(claimed -> claimed.isEmpty()
                         ? CompletableFuture.completedFuture(claimed)
                         : remember(receive, claimed, guard, claimsLeft));
@@ -232,15 +234,15 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 .thenCompose(remembered -> {
                     boolean gaveUp = receive.caller().hasGivenUp();
                     long lost = Math.min(clocks.service().now() - realStart, clocks.now(queue.account()) - startedAt);
-                    if (!gaveUp && !guard.isLate(lost)) {
+                    if (!gaveUp && !guard.isLate(receive.visibilityTimeoutMillis(), lost)) {
                         store.confirm(queue, deliveries);
                         return CompletableFuture.completedFuture(deliveries);
                     }
                     takeBack.run(); // now, so that it precedes the next claim
-                    guard.retryAfter(lost);
+                    guard.recordLoss(lost);
                     return gaveUp || claimsLeft == 1
                             ? CompletableFuture.completedFuture(List.of())
-                            : claimAndRemember(receive.again(guard.timeoutMillis()), guard, claimsLeft - 1);
+                            : claimAndRemember(receive, guard, claimsLeft - 1);
                 });
     }
 

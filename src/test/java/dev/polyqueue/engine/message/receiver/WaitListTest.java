@@ -847,6 +847,52 @@ class WaitListTest {
             assertThat(next.join()).extracting(Delivery::receiveCount).containsExactly(1);
         }
 
+        @ParameterizedTest
+        @CsvSource({"0", "3600000"})
+        void aDatabaseThatStaysSlowDeliversToTheNextShortPoll(long pause) {
+            send("a");
+            var overdue = receive(1, 0);
+            claimFor(4_000);
+            claimFor(4_000);
+            assertThat(bodies(overdue)).isEmpty();
+            clock.pass(pause);
+            receivers.endAbandonedWaits();
+
+            var next = receive(1, 0);
+            claimFor(4_000);
+
+            assertThat(timeLeft(next)).isEqualTo(TIMEOUT);
+            assertThat(next.join()).extracting(Delivery::receiveCount).containsExactly(1);
+        }
+
+        @Test
+        void afterAQuickClaimNoTimeIsAdded() {
+            send("a", "b");
+            receive(1, 0);
+            claimFor(4_000);
+            claimFor(4_000);
+            receive(1, 0);
+            claimFor(0);
+
+            var next = receive(1, 0);
+            claimFor(0);
+
+            assertThat(timeLeft(next)).isEqualTo(TIMEOUT);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"0", "40000"})
+        void noTimeIsAddedToATimeoutThatLosesLittle(long timeout) {
+            send("a");
+            receive(1, 0);
+            claimFor(4_000);
+            claimFor(4_000);
+
+            receive(1, timeout, 0, () -> true);
+
+            assertThat(store.beginClaim().request().visibilityTimeoutMillis()).isEqualTo(timeout);
+        }
+
         private void claimFor(long millis) {
             RunningClaim claim = store.beginClaim();
             clock.pass(millis);
