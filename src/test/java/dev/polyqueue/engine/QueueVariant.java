@@ -55,8 +55,12 @@ enum QueueVariant {
 
     /** Sends a message. In a FIFO queue, its body is also its message group. */
     SentMessage send(EngineFixture engine, Queue queue, String body) {
+        return get(engine.messages.send(queue, List.of(message(body)))).get(0);
+    }
+
+    NewMessage message(String body) {
         byte[] bytes = bytes(body);
-        NewMessage message = switch (this) {
+        return switch (this) {
             case SQS, OCI -> NewMessage.standard(bytes, Attributes.NONE, 0);
             case SQS_FAIR -> NewMessage.fair(bytes, Attributes.NONE, 0, "tenant");
             case SQS_FIFO, MNS_FIFO -> NewMessage.fifo(bytes, Attributes.NONE, 0, body, body);
@@ -64,7 +68,6 @@ enum QueueVariant {
             case OCI_FIFO -> NewMessage.inFifoChannel(bytes, Attributes.NONE, Channel.named(body), body);
             case MNS -> new NewMessage(bytes, Attributes.NONE, 0, MNS_PRIORITY, null, null, null);
         };
-        return get(engine.messages.send(queue, List.of(message))).get(0);
     }
 
     private QueueKind kind() {

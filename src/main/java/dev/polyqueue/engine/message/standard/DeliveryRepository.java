@@ -107,7 +107,7 @@ public class DeliveryRepository {
      *       {@code delivery_released}.
      *   <li>It returns the size of each message but not its content, so that the claim can keep to the memory budget.
      *       Messages that are too large for this server are skipped.
-     *   <li>It skips exhausted messages while their dead-letter queue cannot be reached.
+     *   <li>It skips exhausted messages while they cannot move to their dead-letter queue.
      *   <li>It finds nothing in a consumer group that is no longer active, because it was purged or deleted.
      * </ul>
      */

@@ -55,12 +55,12 @@ final class StandardClaim {
     private final WatermarkCache watermarks;
     private final DeadLetterSink deadLetters;
     private final ChannelRotation channels;
-    private final ClaimRequest request;
     private final Bucketing bucketing;
     private final long now;
     private final ClaimBudget budget;
     private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
     private final List<Long> expired = new ArrayList<>();
+    private ClaimRequest request;
     private @Nullable DeadLetterRoute route;
     private int deadLettered;
     private long bytes;
@@ -178,7 +178,21 @@ final class StandardClaim {
                     .toList();
             locked = fairScheduler.choose(request, now, oldest, wanted, this::isDeliverable);
         }
-        Stream<LockedDelivery> rows = selectDeliverable(locked, wanted).stream();
+        Plan plan = new Plan(locked, wanted);
+        if (route != null && !plan.exhausted.isEmpty()) {
+            LockResult target = deadLetters.move(route, plan.exhausted, now);
+            if (target == LockResult.BUSY) {
+                // They stay, and there may be more of them than a search can lock.
+                request = request.skippingExhausted(route);
+                BucketSearch others = search(remainingSearches.get(currentSearch), wanted);
+                return select(others, lock(others));
+            }
+            if (target == LockResult.GONE) {
+                route = null; // so the messages are delivered instead
+                plan = new Plan(locked, wanted);
+            }
+        }
+        Stream<LockedDelivery> rows = carryOut(plan).stream();
         return (bucketing == Bucketing.RECEIVE_STATE && !fair
                         ? rows.sorted(Comparator.comparingLong(row -> row.key().id()))
                         : rows)
@@ -255,18 +269,8 @@ final class StandardClaim {
         }
     }
 
-    /** Returns the deliveries to claim, and removes the expired messages and dead letters that come before them. */
-    private List<LockedDelivery> selectDeliverable(List<LockedDelivery> locked, int wanted) {
-        Plan plan = new Plan(locked, wanted, false);
-        LockResult target = route == null || plan.exhausted.isEmpty()
-                ? LockResult.LOCKED
-                : deadLetters.move(route, plan.exhausted, now);
-        if (target == LockResult.GONE) {
-            route = null; // so the messages are delivered instead
-        }
-        if (target != LockResult.LOCKED) {
-            plan = new Plan(locked, wanted, true);
-        }
+    /** Deletes the expired messages of a plan whose dead letters have moved, and returns the deliveries to claim. */
+    private List<LockedDelivery> carryOut(Plan plan) {
         deliveries.delete(plan.expired);
         plan.expired.forEach(key -> expired.add(key.id()));
         deadLettered += plan.exhausted.size();
@@ -301,8 +305,7 @@ final class StandardClaim {
 
         private long removedBytes;
 
-        /** @param targetBusy whether exhausted messages must stay where they are */
-        Plan(List<LockedDelivery> locked, int wanted, boolean targetBusy) {
+        Plan(List<LockedDelivery> locked, int wanted) {
             for (LockedDelivery row : locked) {
                 if (full || selected.size() == wanted || removedBytes >= ClaimResult.MAX_REMOVED_BYTES) {
                     break;
@@ -312,7 +315,7 @@ final class StandardClaim {
                     expired.add(key);
                     removedBytes += row.bytes();
                 } else if (isExhausted(row)) {
-                    if (!targetBusy && hasMemoryToMove(row)) {
+                    if (hasMemoryToMove(row)) {
                         exhausted.add(ExhaustedMessage.standard(key.id(), key.bucket(), key.visibleAt(), row.bytes()));
                         removedBytes += row.bytes();
                     }
