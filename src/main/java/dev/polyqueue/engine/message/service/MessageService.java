@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.service;
 import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.ChannelBusyException;
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.concurrent.Deadline;
@@ -43,6 +44,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -186,21 +188,43 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
      */
     public CompletableFuture<List<Delivery>> receive(Receive receive) {
         observer.polled(receive);
-        if (!receive.isRemembered()) {
-            return receivers.claimOrWait(receive);
-        }
+        return receive.isRemembered()
+                ? repeatOrClaim(receive, new TimeoutGuard(), MAX_LATE_CLAIMS)
+                : receivers.claimOrWait(receive);
+    }
+
+    /**
+     * A late repetition is not taken back, because the first response may have arrived. It is repeated, which hides the
+     * messages again or finds that their timeout has ended. Throttling makes the client go on with the same ID.
+     */
+    private CompletableFuture<List<Delivery>> repeatOrClaim(Receive receive, TimeoutGuard guard, int triesLeft) {
         String attemptId = Objects.requireNonNull(receive.attemptId());
-        return store.repeatAttempt(
-                        receive.queue(), receive.consumerGroup(), attemptId, receive.visibilityTimeoutMillis())
+        long wanted = receive.visibilityTimeoutMillis();
+        LongSupplier stopwatch = startStopwatch(receive.queue());
+        return store.repeatAttempt(receive.queue(), receive.consumerGroup(), attemptId, guard.timeoutMillis(wanted))
                 .thenCompose(attempt -> {
                     if (attempt instanceof Attempt.Repeated repeated) {
-                        return CompletableFuture.completedFuture(repeated.deliveries());
+                        long lost = stopwatch.getAsLong();
+                        if (!guard.isLate(wanted, lost)) {
+                            return CompletableFuture.completedFuture(repeated.deliveries());
+                        }
+                        guard.recordLoss(lost);
+                        return triesLeft == 1 || receive.caller().hasGivenUp()
+                                ? CompletableFuture.failedFuture(new OverloadedException())
+                                : repeatOrClaim(receive, guard, triesLeft - 1);
                     }
                     if (attempt instanceof Attempt.NotRepeatable) {
                         return CompletableFuture.failedFuture(new AttemptNotRepeatableException());
                     }
                     return claimAndRemember(receive, new TimeoutGuard(), MAX_LATE_CLAIMS);
                 });
+    }
+
+    /** Measures the milliseconds that a visibility timeout loses from now on. A frozen or moved clock takes none. */
+    private LongSupplier startStopwatch(Queue queue) {
+        long startedAt = clocks.now(queue.account());
+        long realStart = clocks.service().now();
+        return () -> Math.min(clocks.service().now() - realStart, clocks.now(queue.account()) - startedAt);
     }
 
     private CompletableFuture<List<Delivery>> claimAndRemember(Receive receive, TimeoutGuard guard, int claimsLeft) {
@@ -223,8 +247,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 claimed.stream().map(each -> each.inAttempt(attemptId)).toList();
         Runnable takeBack = () -> release(queue, deliveries, ReceiptRule.IN_FLIGHT, true);
         List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
-        long startedAt = clocks.now(queue.account());
-        long realStart = clocks.service().now();
+        LongSupplier stopwatch = startStopwatch(queue);
         return store.rememberAttempt(queue, receive.consumerGroup(), attemptId, receipts)
                 .whenComplete((remembered, failure) -> {
                     if (failure != null) {
@@ -233,7 +256,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 })
                 .thenCompose(remembered -> {
                     boolean gaveUp = receive.caller().hasGivenUp();
-                    long lost = Math.min(clocks.service().now() - realStart, clocks.now(queue.account()) - startedAt);
+                    long lost = stopwatch.getAsLong();
                     if (!gaveUp && !guard.isLate(receive.visibilityTimeoutMillis(), lost)) {
                         store.confirm(queue, deliveries);
                         return CompletableFuture.completedFuture(deliveries);
