@@ -125,6 +125,9 @@ class PlansIT {
                     "DeliveryRepository.CONFIRM",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
+                    "DeliveryRepository.FIND_UNCONFIRMED",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
                     "DeliveryRepository.DELETE_PLACEHOLDERS",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(

@@ -3,6 +3,7 @@ package dev.polyqueue.engine;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.QueueVariant.Route;
 import dev.polyqueue.engine.message.Delivery;
@@ -10,11 +11,15 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.DeliveryStore;
+import dev.polyqueue.engine.message.store.MessageStore;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -39,6 +44,27 @@ class UnconfirmedReceiveIT {
         assertThat(bodies(engine.receive(queue, 1))).containsExactly("fresh");
 
         assertThat(engine.receive(route.target(), route.deadLetters(), 1)).isEmpty();
+    }
+
+    @Test
+    void aConfirmationThatMeetsALockIsRepeated() {
+        Route route = QueueVariant.SQS.createWithDeadLetters(engine);
+        Queue queue = route.source();
+        engine.send(queue, "a");
+        List<Delivery> claimed = claimWithoutConfirming(queue, 1);
+        TestDatabase database = TestServer.shared().database();
+        String unconfirmed = "delivery WHERE unconfirmed AND queue_id = " + queue.id();
+
+        try (HeldLock _ = HeldLock.on(database, unconfirmed)) {
+            TestServer.shared().bean(MessageStore.class).confirm(queue, claimed);
+            get(engine.messages.awaitWrites(queue));
+        }
+
+        await().until(() ->
+                database.jdbc().queryForList("SELECT 1 FROM " + unconfirmed).isEmpty());
+        engine.clock.advance(TIMEOUT);
+        assertThat(engine.receive(queue, 1)).isEmpty();
+        assertThat(bodies(engine.receive(route.target(), 1))).containsExactly("a");
     }
 
     private static List<Delivery> claimWithoutConfirming(Queue queue, int limit) {

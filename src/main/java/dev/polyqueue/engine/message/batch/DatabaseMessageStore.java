@@ -64,6 +64,12 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private static final Executor RETRY_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
+    /** With their pauses, they outlast the locks of a frozen server. */
+    private static final int CONFIRM_ATTEMPTS = 150;
+
+    private static final Executor CONFIRM_PAUSE =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+
     private final MessageWriter writer;
     private final StandardMessageProcessor standard;
     private final MessageQueryService queries;
@@ -193,14 +199,23 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             }
         }
         if (!confirmations.isEmpty()) {
-            CompletableFuture<?> confirmed = writer.submit(new ConfirmJob(queue, confirmations))
+            CompletableFuture<?> confirmed = confirmWithRetries(queue, confirmations, CONFIRM_ATTEMPTS)
                     .whenComplete((done, failure) -> {
-                        if (failure != null) {
+                        if (failure != null || !done) {
                             confirmations.forEach(each -> unconfirmed.handedOut(each.changeId()));
                         }
                     });
             failures.watch(confirmed, "Cannot confirm a last attempt");
         }
+    }
+
+    private CompletableFuture<Boolean> confirmWithRetries(
+            Queue queue, List<Confirmation> confirmations, int attemptsLeft) {
+        CompletableFuture<Boolean> attempt = writer.submit(new ConfirmJob(queue, confirmations));
+        return attempt.thenCompose(done -> done || attemptsLeft == 1
+                ? attempt
+                : attempt.thenComposeAsync(
+                        skipped -> confirmWithRetries(queue, confirmations, attemptsLeft - 1), CONFIRM_PAUSE));
     }
 
     @Override

@@ -106,9 +106,11 @@ class MessageBatchService {
 
         write(sends, settles, toLock);
         if (!confirms.isEmpty()) {
-            standard.confirm(confirmations(confirms, false));
+            Set<Long> skipped = standard.confirm(confirmations(confirms, false));
             fifo.confirm(inFifoQueues);
-            confirms.forEach(job -> job.setResult(true));
+            for (ConfirmJob job : confirms) {
+                job.setResult(job.confirmations.stream().noneMatch(each -> skipped.contains(each.changeId())));
+            }
         }
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
         claim(claims);

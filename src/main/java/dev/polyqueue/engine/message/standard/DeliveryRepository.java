@@ -205,10 +205,20 @@ public class DeliveryRepository {
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
 
-    /** Confirms claims. A row that another transaction has locked is about to be settled, so it is skipped. */
+    /** Confirms claims. It skips the rows that another transaction has locked, to avoid deadlocks. */
     private static final String CONFIRM = MessageSql.expand("""
             UPDATE delivery SET unconfirmed = false
             WHERE change_id = ANY (:changeId::int8[]) AND ${lockedAtPositions}
+            """);
+
+    /** Tells the rows that {@link #CONFIRM} has skipped from those that were settled. */
+    private static final String FIND_UNCONFIRMED = MessageSql.expand("""
+            SELECT found.change_id
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+            CROSS JOIN LATERAL (
+              SELECT change_id FROM delivery WHERE ${deliveryIsAt(key)} AND unconfirmed
+              LIMIT 1) AS found
             """);
 
     /**
@@ -547,16 +557,24 @@ public class DeliveryRepository {
         return keys;
     }
 
-    void confirm(List<Confirmation> all) {
+    /** Returns the change IDs of the rows that are still unconfirmed. */
+    Set<Long> confirm(List<Confirmation> all) {
+        Set<Long> skipped = new HashSet<>();
         for (QueuePartition<Confirmation> part :
                 distribution.split(all, each -> each.receipt().queueId())) {
             List<DeliveryKey> keys = part.rows().stream()
                     .map(each -> DeliveryKey.of(each.receipt()))
                     .toList();
-            withKeys(part.sql(jdbc, CONFIRM), keys)
+            int confirmed = withKeys(part.sql(jdbc, CONFIRM), keys)
                     .param("changeId", longs(part.rows(), Confirmation::changeId))
                     .update();
+            if (confirmed < keys.size()) {
+                skipped.addAll(withKeys(part.sql(jdbc, FIND_UNCONFIRMED), keys)
+                        .query((row, number) -> row.getLong("change_id"))
+                        .list());
+            }
         }
+        return skipped;
     }
 
     /** Waits until the transactions have ended that are moving a delivery to or from one of the given positions. */

@@ -118,8 +118,9 @@ public class StandardMessageProcessor {
         return found;
     }
 
-    public void confirm(List<Confirmation> confirmations) {
-        deliveries.confirm(confirmations);
+    /** Returns the change IDs of the claims that another transaction's lock has left unconfirmed. */
+    public Set<Long> confirm(List<Confirmation> confirmations) {
+        return deliveries.confirm(confirmations);
     }
 
     /**
