@@ -3,7 +3,7 @@ oci:
   queues:
     - displayName: orders
       capabilities:
-        - {type: CONSUMER_GROUPS}
+        - {type: CONSUMER_GROUPS, isPrimaryConsumerGroupEnabled: false}
       consumerGroups:
         - {displayName: billing, deadLetterQueueDeliveryCount: 3}
         - {displayName: review, filter: ':amount >= 1000'}

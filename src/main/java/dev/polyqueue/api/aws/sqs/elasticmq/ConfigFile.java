@@ -1,96 +1,93 @@
 package dev.polyqueue.api.aws.sqs.elasticmq;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigIncludeContext;
-import com.typesafe.config.ConfigIncluder;
-import com.typesafe.config.ConfigIncluderFile;
-import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
-import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigParseable;
 import com.typesafe.config.ConfigSyntax;
 import dev.polyqueue.platform.text.TextFile;
 import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A HOCON file that is decoded by {@link TextFile}, as are the files that it includes. The library would read them all
- * as UTF-8, and replace what is not.
- *
- * @param depth how many includes have led to it
- */
-record ConfigFile(File file, ConfigParseOptions options, int depth) implements ConfigParseable {
+/** Parses a HOCON file. The library reads every file as UTF-8, and silently replaces what is not. */
+final class ConfigFile {
 
-    /** The library's own limit, which it applies only to the files that it opens. */
-    private static final int MAX_DEPTH = 50;
+    private ConfigFile() {}
 
-    @Override
-    public ConfigOrigin origin() {
-        return ConfigOriginFactory.newFile(file.getPath());
-    }
-
-    @Override
-    public ConfigObject parse(ConfigParseOptions given) {
-        if (depth > MAX_DEPTH) {
-            throw new ConfigException.Generic("the includes that lead to " + file + " probably form a cycle");
-        }
-        ConfigSyntax syntax = file.getName().endsWith(".properties") ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF;
-        ConfigParseOptions own =
-                given.setSyntax(syntax).setOriginDescription(file.getPath()).setIncluder(new Includer(this, null));
+    /** @param file absolute, because included files are looked up in its directory */
+    static Config parse(File file) {
+        ConfigParseOptions options = ConfigParseOptions.defaults()
+                .setSyntax(file.getName().endsWith(".properties") ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
+                .setAllowMissing(false);
         try {
-            return ConfigFactory.parseString(TextFile.read(file.toPath()), own).root();
+            String text = TextFile.read(file.toPath());
+            return isUtf8(file.toPath())
+                    ? ConfigFactory.parseFile(file, options.setClassLoader(new ClassPath(null)))
+                    : ConfigFactory.parseString(
+                            text, options.setClassLoader(new ClassPath(file)).setOriginDescription(file.getPath()));
         } catch (NotUnicodeException notUnicode) {
             throw new ConfigException.Generic(file + " " + NotUnicodeException.REASON, notUnicode);
         } catch (IOException unreadable) {
             throw new ConfigException.Generic(
                     file + " cannot be read (" + unreadable.getClass().getSimpleName() + ")", unreadable);
+        } catch (ConfigException broken) {
+            checkEncoding(Stream.ofNullable(broken.origin()));
+            throw broken;
         }
     }
 
-    /** @param library the library's includer, which knows the rules for URLs and for names without an extension */
-    private record Includer(ConfigFile parent, @Nullable ConfigIncluder library)
-            implements ConfigIncluder, ConfigIncluderFile {
+    /** Checks that the included files that have supplied values are in UTF-8. */
+    static void checkIncludedFiles(Config resolved) {
+        checkEncoding(resolved.entrySet().stream().map(entry -> entry.getValue().origin()));
+    }
 
-        @Override
-        public ConfigIncluder withFallback(ConfigIncluder fallback) {
-            return new Includer(parent, fallback);
-        }
+    private static void checkEncoding(Stream<ConfigOrigin> origins) {
+        origins.map(ConfigOrigin::filename).filter(Objects::nonNull).distinct().forEach(name -> {
+            if (!isUtf8(Path.of(name))) {
+                throw new ConfigException.Generic(name + " is not valid UTF-8, which an included file must be");
+            }
+        });
+    }
 
-        @Override
-        public ConfigObject include(ConfigIncludeContext context, String name) {
-            return Objects.requireNonNull(library).include(new Siblings(parent, context), name);
-        }
-
-        @Override
-        public ConfigObject includeFile(ConfigIncludeContext context, File included) {
-            return include(context, included.getAbsolutePath());
+    private static boolean isUtf8(Path file) {
+        try {
+            Files.readString(file);
+            return true;
+        } catch (IOException failure) {
+            return !(failure instanceof CharacterCodingException);
         }
     }
 
-    /** Looks for an included file next to its parent, and then on the class path. */
-    private record Siblings(ConfigFile parent, ConfigIncludeContext classPath) implements ConfigIncludeContext {
+    /** Lets {@code include classpath(...)} find the files that ElasticMQ has there, and none of this server's. */
+    private static final class ClassPath extends ClassLoader {
 
-        @Override
-        public ConfigParseable relativeTo(String name) {
-            File included = new File(name).isAbsolute() ? new File(name) : new File(parent.file.getParent(), name);
-            return included.isFile()
-                    ? new ConfigFile(included, parent.options, parent.depth + 1)
-                    : classPath.relativeTo(name);
+        /** A file that is parsed as text, whose includes the library looks for on the class path. */
+        private final @Nullable File decoded;
+
+        ClassPath(@Nullable File decoded) {
+            this.decoded = decoded;
         }
 
         @Override
-        public ConfigParseOptions parseOptions() {
-            return classPath.parseOptions();
-        }
-
-        @Override
-        public ConfigIncludeContext setParseOptions(ConfigParseOptions options) {
-            return new Siblings(parent, classPath.setParseOptions(options));
+        public Enumeration<URL> getResources(String name) throws IOException {
+            URL found = ConfigFile.class.getResource(name);
+            if (found == null && decoded != null) {
+                File sibling = new File(decoded.getParent(), name);
+                File file = sibling.isFile() ? sibling : new File("/", name); // the library drops a leading slash
+                found = file.isFile() ? file.toURI().toURL() : null;
+            }
+            return Collections.enumeration(Stream.ofNullable(found).toList());
         }
     }
 }

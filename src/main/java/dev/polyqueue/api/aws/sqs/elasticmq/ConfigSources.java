@@ -6,15 +6,11 @@ import com.typesafe.config.ConfigParseOptions;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.provisioning.QueueFile;
 import java.io.File;
-import java.net.URL;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The sources of ElasticMQ's configuration: HOCON files, and system properties that override single values. */
@@ -71,13 +67,9 @@ final class ConfigSources {
 
     /** Merges the sources as ElasticMQ does. Of several files, the later one wins. */
     Config load() {
-        ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(new ElasticMqClassPath());
         Config config = defaults();
-        for (String file : files) { // absolute, because included files are looked up in its directory
-            config = new ConfigFile(new File(file).getAbsoluteFile(), options, 0)
-                    .parse(options)
-                    .toConfig()
-                    .withFallback(config);
+        for (String file : files) {
+            config = ConfigFile.parse(new File(file).getAbsoluteFile()).withFallback(config);
         }
         Properties overrides = new Properties();
         overrides.putAll(properties);
@@ -92,21 +84,12 @@ final class ConfigSources {
                 resolved = resolved.root().withoutKey(key).toConfig();
             }
         }
+        ConfigFile.checkIncludedFiles(resolved);
         return resolved;
     }
 
     /** All of ElasticMQ's keys outside of queues, with their defaults. */
     static Config defaults() {
         return ConfigFactory.parseResources(ConfigSources.class, "reference.conf");
-    }
-
-    /** Lets {@code include classpath(...)} find the files that ElasticMQ has there, and none of this server's. */
-    private static final class ElasticMqClassPath extends ClassLoader {
-
-        @Override
-        public Enumeration<URL> getResources(String name) {
-            return Collections.enumeration(
-                    Stream.ofNullable(ConfigSources.class.getResource(name)).toList());
-        }
     }
 }

@@ -9,6 +9,7 @@ import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.QueueFiles;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +180,16 @@ class ElasticMqConfigurationTest {
         assertThatThrownBy(() -> start("include \"more\"")).hasMessageContaining("more.conf is not valid UTF-8");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void anIncludedFileInUtf16IsRefusedByName(String encoding) throws IOException {
+        for (String text : List.of("queues.a.delay = 1s", "# all\r\nqueues { a {} }\r\n", "queues{a{}}")) {
+            Files.writeString(folder.resolve("more.conf"), "\uFEFF" + text, Charset.forName(encoding));
+            assertThatThrownBy(() -> start("include \"more\""))
+                    .hasMessageContaining("more.conf is not valid UTF-8, which an included file must be");
+        }
+    }
+
     @Test
     void aMistakeIsReportedInTheFileThatHasIt() throws IOException {
         Files.createDirectory(folder.resolve("parts"));
@@ -190,10 +201,10 @@ class ElasticMqConfigurationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"more.conf\"", "\"more\"", "required(\"more.conf\")", "file(\"%s/more.conf\")"})
+    @ValueSource(
+            strings = {"\"more.conf\"", "\"more\"", "required(\"more.conf\")", "\"%s/more\"", "file(\"%s/more.conf\")"})
     void includesAndSubstitutionsWorkInUtf16(String included) throws IOException {
-        Files.writeString(
-                folder.resolve("more.conf"), "# für alle\nqueues.included.delay = ${wait}", StandardCharsets.UTF_16);
+        file("more.conf", "# für alle\nqueues.included.delay = ${wait}");
         String text = "\uFEFFinclude " + included.formatted(folder.toString().replace('\\', '/'))
                 + "\r\ninclude \"absent\"\r\nwait = 2m\r\nqueues.own = ${queues.included}";
         Path file = Files.writeString(folder.resolve("E.CONF"), text, StandardCharsets.UTF_16LE);
