@@ -221,6 +221,12 @@
       <artifactId>config</artifactId>
       <version>1.4.10</version>
     </dependency>
+    <!-- the commands, such as validate -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>4.7.7</version>
+    </dependency>
     <!-- generates the OpenAPI documents, with descriptions from Javadoc, and serves Swagger UI -->
     <dependency>
       <groupId>org.springdoc</groupId>

@@ -1,5 +1,6 @@
 package dev.polyqueue;
 
+import dev.polyqueue.command.Commands;
 import dev.polyqueue.launcher.Launcher;
 import dev.polyqueue.platform.FatalErrors;
 import dev.polyqueue.platform.HeadStart;
@@ -27,20 +28,18 @@ public class PolyqueueApplication {
 
     /** Starts the server, unless the arguments ask for the help, the version or a command. */
     public static void main(String[] args) {
-        if (Launcher.isCommand(args)) {
-            System.exit(Launcher.run(args));
-        }
-        String answer = Usage.answer(args);
-        if (answer != null) {
-            System.out.print(answer);
-            return;
+        if (args.length == 1 && Launcher.isCommand(args[0])) {
+            System.exit(Launcher.run(args[0]));
         }
         List<String> arguments = extractSystemProperties(args);
-        String command = arguments.isEmpty() ? "" : arguments.get(0);
-        switch (command) {
-            case "backup", "restore" -> System.exit(BackupCommand.run(command, arguments.subList(1, arguments.size())));
-            case "validate" -> System.exit(ValidateCommand.run(arguments.subList(1, arguments.size())));
-            default -> startServer(arguments);
+        if (!arguments.isEmpty() && !arguments.getFirst().startsWith("-") && !arguments.contains("--version")) {
+            System.exit(Commands.run(PolyqueueApplication.class, arguments));
+        }
+        String answer = Usage.answer(args);
+        if (answer == null) {
+            startServer(arguments);
+        } else {
+            System.out.print(answer);
         }
     }
 

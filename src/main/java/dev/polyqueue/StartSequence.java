@@ -1,15 +1,7 @@
 package dev.polyqueue;
 
-import dev.polyqueue.api.aws.AwsKeys;
-import dev.polyqueue.api.aws.cloudformation.CloudFormationConverter;
-import dev.polyqueue.api.aws.lambda.provisioning.LambdaSection;
-import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
+import dev.polyqueue.admin.FileFormats;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
-import dev.polyqueue.api.mns.MnsKeys;
-import dev.polyqueue.api.mns.provisioning.MnsSection;
-import dev.polyqueue.api.oci.OciKeys;
-import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.platform.EphemeralServer;
 import dev.polyqueue.platform.LifecycleLog;
 import dev.polyqueue.platform.StartChecks;
@@ -20,10 +12,7 @@ import dev.polyqueue.platform.settings.ForeignVariables;
 import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.platform.settings.Settings;
 import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.provisioning.QueueFiles;
 import dev.polyqueue.security.LoopbackDefault;
-import dev.polyqueue.security.keys.KeysFile;
-import java.util.List;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -73,22 +62,9 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context);
         new LoopbackDefault().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
-        new KeysFile(List.of(new AwsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
-        queueFiles(elasticMq).initialize(context);
+        FileFormats.keysFile().initialize(context);
+        FileFormats.queueFiles(elasticMq).initialize(context);
         new LifecycleLog().initialize(context);
         new DatabaseInitializer().initialize(context);
-    }
-
-    /** @param elasticMq the queues converted from ElasticMQ's configuration, by the name of their source */
-    static QueueFiles queueFiles(Map<String, Value> elasticMq) {
-        return new QueueFiles(
-                List.of(
-                        new SqsSection(),
-                        new LambdaSection(), // before SNS, which discards messages for an unknown function
-                        new SnsSection(),
-                        new OciSection(),
-                        new MnsSection()),
-                new CloudFormationConverter(),
-                elasticMq);
     }
 }

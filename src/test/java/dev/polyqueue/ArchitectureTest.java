@@ -87,7 +87,7 @@ class ArchitectureTest {
 
     /** From the bottom up. */
     private static final List<String> LAYERS =
-            List.of("cache", "launcher", "engine", "platform", "provisioning", "security", "api", "admin");
+            List.of("cache", "launcher", "engine", "platform", "provisioning", "security", "api", "admin", "command");
 
     @ArchTest
     static final ArchRule NO_DEPENDENCY_POINTS_UPWARDS = classes()

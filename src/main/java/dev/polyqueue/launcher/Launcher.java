@@ -16,21 +16,14 @@ public final class Launcher {
 
     private Launcher() {}
 
-    /** Whether the program's arguments name one of the commands. */
-    public static boolean isCommand(String[] arguments) {
-        return arguments.length > 0
-                && COMMANDS.contains(arguments[0])
-                && !List.of(arguments).contains("--help");
+    public static boolean isCommand(String name) {
+        return COMMANDS.contains(name);
     }
 
-    /** Runs a command, and returns the exit status: 0, 1 after a failure, or 2 for wrong arguments. */
-    public static int run(String[] arguments) {
-        if (arguments.length > 1) {
-            System.err.println("The " + arguments[0] + " command takes no arguments. See --help");
-            return 2;
-        }
+    /** Runs a command, and returns the exit status: 0, or 1 after a failure. */
+    public static int run(String command) {
         try {
-            switch (arguments[0]) {
+            switch (command) {
                 case "lease" -> new LeaseCommand(new RunVariables(System.getenv())).holdUntilInputEnds();
                 case "status" -> status();
                 case "prepare" -> CachedJar.of(runningJar("prepare")).prepareAndWait();

@@ -96,6 +96,6 @@ class ValidateCommandIT {
         assertThat(validate(2, file("q.yaml", "sqs: {queues: [{name: a}]}"), ""))
                 .singleElement()
                 .asString()
-                .startsWith("Usage: ");
+                .startsWith("A file's name is empty");
     }
 }

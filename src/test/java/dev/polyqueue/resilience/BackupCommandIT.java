@@ -162,7 +162,7 @@ class BackupCommandIT {
 
     @Test
     void mistakesAreReportedInOneLine() throws Exception {
-        assertThat(run(2, "backup", "second.backup")).startsWith("Usage: ").hasLineCount(1);
+        assertThat(run(2, "backup", "second.backup")).startsWith("Unexpected argument second.backup").hasLineCount(1);
         assertThat(run(1, "restore", "--polyqueue.datadirr=x"))
                 .startsWith("Cannot restore. Unknown setting --polyqueue.datadirr")
                 .hasLineCount(1);

@@ -28,7 +28,7 @@ public final class Usage {
               --polyqueue.throwaway=true      Start empty and keep no data
               --polyqueue.ephemeral=true      The same, on a free port, until stdin closes
 
-            Commands:
+            Commands, each with its own --help:
               validate <file>...  Check queue files and templates, without a database
               backup <file>       Save all queues and messages, even while the server runs
               restore <file>      Load a backup into an empty database or data directory

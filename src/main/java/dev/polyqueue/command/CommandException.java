@@ -1,0 +1,13 @@
+package dev.polyqueue.command;
+
+/** A command has failed. The message tells its user why, and what to do. */
+final class CommandException extends RuntimeException {
+
+    CommandException(String message) {
+        super(message);
+    }
+
+    CommandException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

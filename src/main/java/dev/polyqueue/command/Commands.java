@@ -1,0 +1,82 @@
+package dev.polyqueue.command;
+
+import dev.polyqueue.platform.spelling.Spelling;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Parses a command line and runs its command. */
+@Command(name = "java -jar polyqueue.jar")
+public final class Commands {
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Show this help")
+    boolean help;
+
+    private Commands() {}
+
+    /**
+     * Returns the exit status: 0, 1 after a failure, or 2 for wrong arguments.
+     *
+     * @param application the main class, beside which the settings are listed
+     */
+    public static int run(Class<?> application, List<String> arguments) {
+        return run(application, arguments, Terminal.ofProcess());
+    }
+
+    static int run(Class<?> application, List<String> arguments, Terminal terminal) {
+        CommandLine line = new CommandLine(new Commands())
+                .addSubcommand(new ValidateCommand(new SettingOptions(application), terminal))
+                .addSubcommand(new DatabaseCommand.Backup(new SettingOptions(application), terminal))
+                .addSubcommand(new DatabaseCommand.Restore(new SettingOptions(application), terminal));
+        LauncherCommand.addAllTo(line);
+        SettingOptions.allowIn(line);
+        return line.setExpandAtFiles(false) // a file's name may begin with @
+                .setOut(terminal.out())
+                .setErr(terminal.err())
+                .setParameterExceptionHandler((mistake, all) -> refuse(mistake, terminal))
+                .setExecutionExceptionHandler((failure, command, parsed) -> {
+                    if (!(failure instanceof CommandException)) {
+                        throw failure;
+                    }
+                    String.valueOf(failure.getMessage()).lines().forEach(terminal::error);
+                    return ExitCode.SOFTWARE;
+                })
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    private static int refuse(ParameterException mistake, Terminal terminal) {
+        CommandSpec command = mistake.getCommandLine().getCommandSpec();
+        String reason = String.valueOf(mistake.getMessage());
+        if (mistake instanceof UnmatchedArgumentException unmatched) {
+            reason = describe(unmatched.getUnmatched().getFirst(), command);
+        }
+        terminal.error(reason + (reason.endsWith("?") ? " See " : ". See ") + command.qualifiedName() + " --help");
+        return command.exitCodeOnInvalidInput();
+    }
+
+    /** Leaves out an option's value, which may be a password. */
+    private static String describe(String unknown, CommandSpec command) {
+        boolean isOption = unknown.startsWith("-");
+        if (!isOption && command.parent() != null) {
+            return "Unexpected argument " + unknown;
+        }
+        String name = unknown.split("=", 2)[0];
+        Set<String> known = isOption ? command.optionsMap().keySet() : command.subcommands().keySet();
+        return (isOption ? "Unknown option " : "Unknown command ")
+                + name
+                + Spelling.suggestion(name, known.stream())
+                        .map(meant -> ". Did you mean " + meant + "?")
+                        .orElse("");
+    }
+}

@@ -1,0 +1,70 @@
+package dev.polyqueue.command;
+
+import dev.polyqueue.platform.log.PrintableLog;
+import java.io.Console;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command's surroundings.
+ *
+ * @param variables the environment variables
+ * @param person null if no person is there to answer, as in a pipe or in CI
+ */
+record Terminal(
+        PrintWriter out,
+        PrintWriter err,
+        Map<String, String> variables,
+        @Nullable Person person) {
+
+    /** Answers questions. */
+    @FunctionalInterface
+    interface Person {
+
+        /** Returns null at the end of the input. */
+        @Nullable
+        String answer(String question, boolean isSecret);
+    }
+
+    static Terminal ofProcess() {
+        Console console = System.console();
+        return new Terminal(
+                new PrintWriter(System.out, true, System.out.charset()),
+                new PrintWriter(System.err, true, System.err.charset()),
+                System.getenv(),
+                console == null || !console.isTerminal()
+                        ? null
+                        : (question, isSecret) -> ask(console, question, isSecret));
+    }
+
+    private static @Nullable String ask(Console console, String question, boolean isSecret) {
+        if (!isSecret) {
+            return console.readLine("%s", question);
+        }
+        char[] secret = console.readPassword("%s", question);
+        return secret == null ? null : new String(secret);
+    }
+
+    /** Prints a line of the result. Its text cannot control the terminal. */
+    void print(String line) {
+        out.println(PrintableLog.escape(line));
+    }
+
+    /** Like {@link #print}, for an error or a warning. */
+    void error(String line) {
+        err.println(PrintableLog.escape(line));
+    }
+
+    /** Where progress is shown, which only a person wants to see. */
+    PrintWriter progress() {
+        return person == null ? new PrintWriter(Writer.nullWriter()) : out;
+    }
+
+    /** A variable's value, unless it is unset or empty. */
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
+    }
+}

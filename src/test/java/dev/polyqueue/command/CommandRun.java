@@ -1,0 +1,42 @@
+package dev.polyqueue.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.PolyqueueApplication;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A command that has run in this process, which suits those that need no Spring. */
+public record CommandRun(int status, String out, String err) {
+
+    public static CommandRun of(Object... arguments) {
+        return of(Map.of(), null, arguments);
+    }
+
+    /** @param person answers each question; null if there is no terminal */
+    public static CommandRun of(
+            Map<String, String> variables, @Nullable UnaryOperator<String> person, Object... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        Terminal terminal = new Terminal(
+                new PrintWriter(out),
+                new PrintWriter(err),
+                variables,
+                person == null ? null : (question, isSecret) -> person.apply(question));
+        int status = Commands.run(
+                PolyqueueApplication.class,
+                Stream.of(arguments).map(Object::toString).toList(),
+                terminal);
+        return new CommandRun(status, out.toString(), err.toString());
+    }
+
+    /** Checks the exit status, and returns all output. */
+    public String expect(int expected) {
+        assertThat(status).as(out + err).isEqualTo(expected);
+        return out + err;
+    }
+}
