@@ -9,6 +9,10 @@ info:
     `POLYQUEUE_CONSOLE=read-only`, requests that make changes fail with status 403.
   license: {name: Apache 2.0, identifier: Apache-2.0}
 
+x-placeholders:
+  id-of-a-plan:
+    - {operation: planQueueFiles, pointer: /id}
+
 tags:
   - {name: Queues, description: The queues of all three APIs}
   - {name: Messages, description: 'Search, send, move and delete messages'}
@@ -30,6 +34,21 @@ operations:
     responses:
       '200': {description: The queue file}
       '400': {$ref: '#/components/responses/InvalidRequest'}
+  planQueueFiles:
+    examples:
+      plan: {value: {files: [{path: queues.yaml, text: '{name: shop, sqs: {queues: [{name: planned}]}}'}]}}
+      refused: {value: {files: []}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  applyQueueFiles:
+    parameters: {plan: {example: id-of-a-plan}}
+    examples:
+      apply: {value: {files: [{path: queues.yaml, text: '{name: shop, sqs: {queues: [{name: planned}]}}'}]}}
+      refused: {value: {files: [{path: queues.yaml, text: 'sqs: {queues: [{}]}'}]}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '409':
+        description: The plan is no longer the given one, so nothing was applied
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   addQueue:
     examples:
       queue: {value: {name: billing, VisibilityTimeout: 60, tags: {team: shop}}}

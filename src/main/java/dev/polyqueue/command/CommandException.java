@@ -1,7 +1,7 @@
 package dev.polyqueue.command;
 
 /** A command has failed. The message tells its user why, and what to do. */
-final class CommandException extends RuntimeException {
+class CommandException extends RuntimeException {
 
     CommandException(String message) {
         super(message);

@@ -37,7 +37,9 @@ public final class Commands {
     static int run(Class<?> application, List<String> arguments, Terminal terminal) {
         CommandLine line = new CommandLine(new Commands())
                 .addSubcommand(new ValidateCommand(new SettingOptions(application), terminal))
-                .addSubcommand(new DatabaseCommand.Backup(new SettingOptions(application), terminal))
+                .addSubcommand(new PlanCommand(terminal))
+.addSubcommand(new ApplyCommand(terminal))
+.addSubcommand(new DatabaseCommand.Backup(new SettingOptions(application), terminal))
                 .addSubcommand(new DatabaseCommand.Restore(new SettingOptions(application), terminal));
         LauncherCommand.addAllTo(line);
         SettingOptions.allowIn(line);

@@ -46,16 +46,20 @@ final class SettingOptions {
                 .forEach(command -> command.setUnmatchedArgumentsAllowed(true));
     }
 
+    List<String> given() {
+        return command.commandLine().getUnmatchedArguments();
+    }
+
     /** @throws ParameterException if an argument is neither one of the command's own nor like a setting */
     GenericApplicationContext load() {
-        List<String> given = command.commandLine().getUnmatchedArguments();
+        List<String> given = given();
         List<String> unknown =
                 given.stream().filter(SETTING.asMatchPredicate().negate()).toList();
         if (!unknown.isEmpty()) {
             throw new UnmatchedArgumentException(command.commandLine(), unknown);
         }
         StandardEnvironment environment = new StandardEnvironment();
-        ForeignVariables.hide(environment);
+        ForeignVariables.hideFromCommand(environment);
         SpringApplication empty = new SpringApplication(NoBeans.class);
         empty.setWebApplicationType(WebApplicationType.NONE);
         empty.setEnvironment(environment);

@@ -58,6 +58,21 @@ record Terminal(
         err.println(PrintableLog.escape(line));
     }
 
+    /**
+     * Asks before a change, for a command that has the option {@code --yes}.
+     *
+     * @throws CommandException unless a person agrees
+     */
+    void confirm(String question) {
+        if (person == null) {
+            throw new CommandException("Nothing was changed. There is no terminal to ask on, so add --yes.");
+        }
+        String answer = person.answer(question + " [y/N] ", false);
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            throw new CommandException("Nothing was changed.");
+        }
+    }
+
     /** Where progress is shown, which only a person wants to see. */
     PrintWriter progress() {
         return person == null ? new PrintWriter(Writer.nullWriter()) : out;

@@ -4,23 +4,29 @@ import dev.polyqueue.admin.FileFormats;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.provisioning.QueueFile;
 import dev.polyqueue.provisioning.QueueFiles;
+import dev.polyqueue.security.keys.KeysFile;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.context.support.GenericApplicationContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Checks queue files and templates as a start does before it needs a database. */
-@Command(name = "validate", description = "Check queue files and templates, without a database.")
+/** Checks files as a start on an empty database would. */
+@Command(name = "validate", description = "Check queue files, templates and a keys file, without a database.")
 final class ValidateCommand implements Runnable {
 
-    @Parameters(arity = "1..*", paramLabel = "<file>", description = "A queue file, template or cdk.out directory")
+    private static final String KEYS_FILE = "polyqueue.keys-file";
+
+    @Parameters(arity = "0..*", paramLabel = "<file>", description = "A queue file, template, cdk.out directory or keys file")
     List<String> files = new ArrayList<>();
 
     @Mixin
@@ -35,24 +41,33 @@ final class ValidateCommand implements Runnable {
 
     @Override
     public void run() {
+        boolean hasKeysOption = settings.given().stream().anyMatch(option -> option.startsWith("--" + KEYS_FILE + "="));
+        if (files.isEmpty() && !hasKeysOption) {
+            throw new ParameterException(settings.command.commandLine(), "Name the files to check");
+        }
         if (files.stream().anyMatch(String::isBlank)) { // an unset shell variable must not pass as a valid file
             throw new ParameterException(settings.command.commandLine(), "A file's name is empty");
         }
-        Consumer<String> warn = warning -> terminal.error("Warning: " + warning);
         try (GenericApplicationContext context = settings.load()) {
-            List<String> unreadable = files.stream()
-                    .flatMap(file -> QueueFile.problemWithArgument(file).stream())
-                    .toList();
-            if (!unreadable.isEmpty()) {
-                throw new CommandException(String.join("\n", unreadable));
+            FileArguments.checkReadable(files);
+            Set<String> keysFiles = files.stream().filter(KeysFile::isOne).collect(Collectors.toCollection(LinkedHashSet::new));
+            checkQueueFiles(files.stream().filter(file -> !keysFiles.contains(file)).toList(), context);
+            if (hasKeysOption) {
+                keysFiles.add(context.getEnvironment().getRequiredProperty(KEYS_FILE));
             }
-            QueueFiles.select(files, context.getEnvironment());
-            Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context, warn);
-            settings.check(context.getEnvironment(), terminal);
-            FileFormats.queueFiles(elasticMq).check(context, terminal::print, warn);
+            keysFiles.forEach(file -> FileFormats.keysFile().check(file, context.getEnvironment()));
+            terminal.print("No errors in "
+                    + Stream.concat(files.stream(), keysFiles.stream()).distinct().collect(Collectors.joining(", ")));
         } catch (InvalidSettingException e) {
-            throw new CommandException(QueueFiles.withoutSetting(e), e);
+            throw new CommandException(e.sentence().replaceFirst("^polyqueue\\.(queues|keys-file): ", ""), e);
         }
-        terminal.print("No errors in " + String.join(", ", files));
+    }
+
+    private void checkQueueFiles(List<String> queueFiles, GenericApplicationContext context) {
+        Consumer<String> warn = warning -> terminal.error("Warning: " + warning);
+        QueueFiles.select(queueFiles, context.getEnvironment());
+        Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context, warn);
+        settings.check(context.getEnvironment(), terminal);
+        FileFormats.queueFiles(elasticMq).check(context, terminal::print, warn);
     }
 }

@@ -51,6 +51,14 @@ public interface ApiSection {
      */
     default void removeDropped(EngineServices engine, Reconciler reconciler) {}
 
+    /**
+     * Finds the {@linkplain Declared#title title} of one of this API's subscriptions or triggers, or empty if it does
+     * not exist. The function may remember what it has read.
+     */
+    default Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
+        return id -> Optional.empty();
+    }
+
     /** The declarations for one API in all queue files. */
     interface Declarations {
 
@@ -77,47 +85,17 @@ public interface ApiSection {
             return Stream.empty();
         }
 
-        /** Checks the declarations against the existing objects, without changing anything. */
-        void check(EngineServices engine, FileChanges changes, Problems problems);
+        /** Checks the declarations against the existing objects and the other sections, without changing anything. */
+        void check(FileCheck check);
 
         /** The visibility timeout that a queue will have; empty unless it is declared here. Only SQS tells. */
-        default Optional<Duration> visibilityTimeout(EngineServices engine, FileChanges changes, QueueKey queue) {
+        default Optional<Duration> visibilityTimeout(FileCheck check, QueueKey queue) {
             return Optional.empty();
         }
-
-        /**
-         * Checks references to SQS queues, which another section may be about to create or change.
-         *
-         * @param visibilityTimeouts gives what a queue will have; empty if it neither is declared nor exists
-         */
-        default void checkQueues(
-                EngineServices engine, Function<QueueKey, Optional<Duration>> visibilityTimeouts, Problems problems) {}
 
         /** Whether a function is declared here, and so will have an endpoint. Only Lambda tells. */
         default boolean declares(FunctionKey function) {
             return false;
-        }
-
-        /**
-         * Checks references to functions, which another section may be about to create.
-         *
-         * @param declared tells whether any section declares a function
-         */
-        default void checkFunctions(EngineServices engine, Predicate<FunctionKey> declared, Problems problems) {}
-
-        /** Runs all checks for all sections that are applied together. */
-        static void checkAll(List<Declarations> all, EngineServices engine, FileChanges changes, Problems problems) {
-            Function<QueueKey, Optional<Duration>> visibilityTimeouts = key -> all.stream()
-                    .flatMap(each -> each.visibilityTimeout(engine, changes, key).stream())
-                    .findFirst()
-                    .or(() -> engine.queues()
-                            .find(key)
-                            .map(queue -> queue.settings().visibilityTimeout()));
-            for (Declarations each : all) {
-                each.check(engine, changes, problems);
-                each.checkQueues(engine, visibilityTimeouts, problems);
-                each.checkFunctions(engine, key -> all.stream().anyMatch(other -> other.declares(key)), problems);
-            }
         }
 
         /**

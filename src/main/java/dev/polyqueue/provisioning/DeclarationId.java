@@ -9,6 +9,13 @@ import java.util.List;
  */
 public record DeclarationId(String text) {
 
+    public static final String SNS_TOPIC = "sns-topic";
+    public static final String MNS_TOPIC = "mns-topic";
+    public static final String FUNCTION = "function";
+
+    /** Has a queue's names, and a child for each function that the queue triggers. */
+    public static final String TRIGGERS = "triggers-of";
+
     /** @param names without spaces or slashes */
     public static DeclarationId of(String kind, String... names) {
         return new DeclarationId(kind + " " + String.join(" ", names));
@@ -24,8 +31,31 @@ public record DeclarationId(String text) {
         return new DeclarationId(text.split("/", 2)[0]);
     }
 
-    boolean isChildOf(String kind) {
-        return text.startsWith(kind + " ") && text.contains("/");
+    boolean isChild() {
+        return text.contains("/");
+    }
+
+    public boolean isOf(String kind) {
+        return text.startsWith(kind + " ");
+    }
+
+    boolean isSubscription() {
+        return isChild() && (isOf(SNS_TOPIC) || isOf(MNS_TOPIC));
+    }
+
+    boolean isTrigger() {
+        return isOf(TRIGGERS);
+    }
+
+    /** Whether a file can remove it. */
+    boolean isRemovable() {
+        return isSubscription() || isTrigger();
+    }
+
+    /** A trigger's function. */
+    DeclarationId function() {
+        List<String> names = names();
+        return of(FUNCTION, names.get(0), names.get(1), names.getLast());
     }
 
     /** The names that follow the kind. A child's own name is the last. */

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -39,6 +40,7 @@ public final class DeclaredQueues {
     private static final Logger log = LoggerFactory.getLogger(DeclaredQueues.class);
 
     private static final int MAX_CACHED_ACCOUNTS = 200;
+    private static final String TOO_DEEP = "the file is nested too deeply to be read";
 
     private final List<ApiSection> apis;
     private final TemplateConverter templates;
@@ -137,12 +139,13 @@ public final class DeclaredQueues {
     public void applyLeaseFiles(Path directory, String setting) {
         Problems problems = new Problems();
         GivenFiles given = GivenFiles.read(QueueFile.allIn(directory, setting), Map.of(), problems);
-        if (given.names().isEmpty()) {
+        if (given.sources().isEmpty()) {
             return;
         }
         Contents declared = read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
         problems.throwIfAny(QueueFiles.SETTING, given.describe());
-        new FileApplier(apis, given, declared, engine()).applyAll();
+        FileApplier applier = new FileApplier(apis, given, declared, engine(), null); // the server has just been emptied
+        beans.getBean(DefinitionLimit.class).exempting(() -> applier.apply(step -> {}));
         leaseFiles = given.contents();
         serverResources = newCache();
     }
@@ -156,29 +159,45 @@ public final class DeclaredQueues {
     /** Reads the queue files and templates of a request. The limits on their size apply to all of them together. */
     public Contents of(Upload upload, AccountMapping accounts) {
         Problems problems = new Problems();
-        Contents contents = new Contents(List.of(), List.of());
+        Contents contents = readSent(upload, parse(upload, problems), accounts, problems);
+        throwIfAny(problems);
+        return contents;
+    }
+
+    static List<Value> parse(Upload upload, Problems problems) {
+        List<Value> values = new ArrayList<>();
         try {
-            List<Value> values = new ArrayList<>();
             YamlFile reader = new YamlFile(Upload.UNNAMED, problems);
             for (Upload.File file : upload.files()) {
                 reader = reader.next(file.name());
                 Stream.ofNullable(reader.readFromRequest(file.text())).forEach(values::add);
             }
-            contents = read(values, upload.parameters(), accounts, problems);
+            return values;
         } catch (StackOverflowError deep) {
-            problems.add(Location.of(upload.names()), "the file is nested too deeply to be read");
+            problems.add(Location.of(upload.names()), TOO_DEEP);
+            return List.of();
         }
-        throwIfAny(problems);
-        return contents;
+    }
+
+    /** Like {@link #read}, for the {@linkplain #parse parsed} files of a request. */
+    Contents readSent(Upload upload, List<Value> values, AccountMapping accounts, Problems problems) {
+        try {
+            return read(values, upload.parameters(), accounts, problems);
+        } catch (StackOverflowError deep) {
+            problems.add(Location.of(upload.names()), TOO_DEEP);
+            return new Contents(List.of(), List.of());
+        }
     }
 
     /** Reads queue files and runs the checks that need no database. Mistakes are added to the problems. */
     Contents read(List<Value> files, Map<String, String> parameters, AccountMapping accounts, Problems problems) {
         List<Converted> converted = templates.convert(files, parameters, environment, accounts, problems);
-        List<String> keys = apis.stream().map(ApiSection::key).toList();
+        List<String> keys = Stream.concat(Stream.of(Source.NAME_KEY), apis.stream().map(ApiSection::key)).toList();
         List<Section> sections = converted.stream()
                 .map(file -> new Section(file.queueFile(), "the file", keys, problems))
                 .toList();
+        sections.forEach(
+                file -> file.text(Source.NAME_KEY, "", name -> name.matches(Source.NAME_PATTERN), Source.NAME_RULE));
         List<Declarations> declared = new ArrayList<>();
         for (ApiSection api : apis) {
             List<Value> parts = sections.stream()
@@ -202,11 +221,8 @@ public final class DeclaredQueues {
      * Checks declarations against the existing objects, then creates the missing ones and changes those that differ.
      */
     public void apply(List<Declarations> declared) {
-        EngineServices engine = engine();
-        Problems problems = new Problems();
-        Declarations.checkAll(declared, engine, FileChanges.UNRECORDED, problems);
-        throwIfAny(problems);
-        apply(declared, List.of(), new Reconciler(FileChanges.UNRECORDED, log::debug, log::warn));
+        throwIfAny(FileCheck.run(declared, engine(), FileChanges.UNRECORDED).problems());
+        apply(declared, List.of(), new Reconciler(FileChanges.UNRECORDED, false, step -> log.atLevel(step.changesServer() ? Level.DEBUG : Level.WARN).log(step::sentence)));
     }
 
     /**
@@ -215,7 +231,7 @@ public final class DeclaredQueues {
      * @param exempt those of the declarations that may exceed the {@link DefinitionLimit}
      */
     public void createMissing(List<Declarations> declared, List<Declarations> exempt) {
-        apply(declared, exempt, Reconciler.creatingOnly(log::debug));
+        apply(declared, exempt, Reconciler.creatingOnly(step -> log.atDebug().log(step::sentence)));
     }
 
     private void apply(List<Declarations> declared, List<Declarations> exempt, Reconciler reconciler) {

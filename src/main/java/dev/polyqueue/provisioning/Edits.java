@@ -1,7 +1,5 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.provisioning.ApiSection.Declared;
@@ -104,18 +102,10 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, boole
      * @param declared the definition that the queue would get if it were new
      */
     public Edits keepingMessages(String key, Queue present, QueueDefinition declared, EngineServices engine) {
-        boolean shortens = touches(key)
-                && declared.settings().retention().compareTo(present.settings().retention()) < 0;
-        return shortens && (removed.contains(key) || (sparesMessages && hasMessages(present, engine)))
+        boolean shortens = touches(key) && Losses.shortens(present, declared);
+        return shortens && (removed.contains(key) || (sparesMessages && Losses.count(present, engine) > 0))
                 ? new Edits(without(changed, key), without(removed, key), basis, sparesMessages)
                 : this;
-    }
-
-    private static boolean hasMessages(Queue queue, EngineServices engine) {
-        return !engine.beans()
-                .getBean(MessageService.class)
-                .counts(queue, queue.primary())
-                .equals(MessageCounts.NONE);
     }
 
     private static Set<String> without(Set<String> keys, String key) {

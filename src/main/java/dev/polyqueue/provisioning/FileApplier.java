@@ -2,77 +2,213 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.applied.AppliedFileService;
 import dev.polyqueue.engine.function.FunctionService;
-import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
+import dev.polyqueue.provisioning.RecordFinder.Match;
+import dev.polyqueue.provisioning.Step.Action;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/**
- * Applies a server's queue files. If they conflict with what exists on the server, its methods throw an
- * {@link dev.polyqueue.platform.settings.InvalidSettingException}.
- */
-record FileApplier(List<ApiSection> apis, GivenFiles given, Contents contents, EngineServices engine) {
+/** Checks some files against the server, and then applies them or tells what that would do. It serves for one run. */
+final class FileApplier {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
-    /** Applies what has changed in the files since they were last applied, and records them. */
-    void applyChanges() {
-        AppliedFileService records = engine.beans().getBean(AppliedFileService.class);
+    private static final String NAME_REMEDY = "A file with a name, such as \"name: shop\", leaves no such doubt";
+
+    private final List<ApiSection> apis;
+    private final GivenFiles given;
+    private final Contents contents;
+    private final EngineServices engine;
+    private final List<Function<DeclarationId, Optional<String>>> titleFinders;
+    private final FileChanges changes;
+    private final FileCheck check;
+
+    /** @param occasion null to apply all of the files and record nothing */
+    FileApplier(
+            List<ApiSection> apis,
+            GivenFiles given,
+            Contents contents,
+            EngineServices engine,
+            @Nullable Occasion occasion) {
+        this.apis = apis;
+        this.given = given;
+        this.contents = contents;
+        this.engine = engine;
+        this.titleFinders = apis.stream().map(api -> api.titleFinder(engine)).toList();
         List<Declared> declared =
                 contents.declarations().stream().flatMap(Declarations::objects).toList();
-        records.exclusively(() -> {
-            FileChanges changes = new FileChanges(
-                    given, declared, records.all().stream().map(FileRecord::of).toList());
-            check(changes);
-            save(records, changes.recordsBefore());
-            apply(changes);
-            save(records, changes.recordsAfter());
-            changes.waitingFiles()
-                    .forEach(file -> log.warn(
-                            "{} declares other things while {} is missing. Nothing that it declared before is removed",
-                            file,
-                            String.join(", ", given.missing())));
-        });
+        this.changes = occasion == null
+                ? FileChanges.UNRECORDED
+                : new FileChanges(
+                        given,
+                        declared,
+                        records().all().stream().map(FileRecord::of).toList(),
+                        occasion,
+                        id -> titleOf(id).isPresent());
+        this.check = FileCheck.run(contents.declarations(), engine, changes);
+        checkLeftoverTriggers(declared);
     }
 
-    /** Applies all of the files and records nothing, for a server that a test run has just emptied. */
-    void applyAll() {
-        check(FileChanges.UNRECORDED);
-        apply(FileChanges.UNRECORDED);
+    private AppliedFileService records() {
+        return engine.beans().getBean(AppliedFileService.class);
     }
 
-    private static void save(AppliedFileService store, List<FileRecord> records) {
-        if (!records.isEmpty()) {
-            store.save(records.stream().map(FileRecord::toStored).toList());
+    private Optional<String> titleOf(DeclarationId id) {
+        return titleFinders.stream().flatMap(finder -> finder.apply(id).stream()).findFirst();
+    }
+
+    /** A subscription that stays only gets copies, but a trigger that stays would compete with its successor. */
+    private void checkLeftoverTriggers(List<Declared> declared) {
+        for (DeclarationId left : changes.leftovers().keySet()) {
+            if (!left.isTrigger()) {
+                continue;
+            }
+            declared.stream()
+                    .filter(each -> each.id().isTrigger())
+                    .filter(each -> each.id().root().equals(left.root())
+                            || each.id().function().equals(left.function()))
+                    .filter(each -> titleOf(each.id()).isEmpty())
+                    .forEach(each -> check.problems()
+                            .add(
+                                    each.location(),
+                                    "this trigger may be meant to replace the " + titleOf(left).orElseThrow()
+                                            + ", or that may be another application's: a file without a name declared"
+                                            + " it at this path. If this is an edit, first use the earlier file once"
+                                            + " with a name, such as \"name: shop\", or delete that trigger. Otherwise,"
+                                            + " give each application's file its own name"));
         }
     }
 
-    private void check(FileChanges changes) {
-        Problems problems = new Problems();
-        Declarations.checkAll(contents.declarations(), engine, changes, problems);
-        problems.throwIfAny(QueueFiles.SETTING, given.describe());
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the files conflict with the server */
+    void throwIfRefused() {
+        check.problems().throwIfAny(QueueFiles.SETTING, given.describe());
     }
 
-    private void apply(FileChanges changes) {
-        Problems problems = new Problems();
-        Reconciler reconciler = new Reconciler(changes, log::info, log::warn);
-        DefinitionLimit limit = engine.beans().getBean(DefinitionLimit.class);
+    /** The files' versions, as other servers ask for them. */
+    List<String> versions() {
+        return changes.matches().stream()
+                .map(match -> match.previous().qualified(match.file().version()))
+                .toList();
+    }
+
+    /** Changes nothing. */
+    Plan plan() {
+        return check.problems().count() > 0 ? Plan.refused(check.problems()) : reconcile(true, step -> {});
+    }
+
+    /**
+     * Applies what has changed in the files since they were last applied, logs that, and records them. The caller has
+     * the lock of {@link AppliedFileService#exclusively} if there are records.
+     *
+     * @param listener gets each step as soon as it is done
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException if the files conflict with the server
+     */
+    Plan apply(Consumer<Step> listener) {
+        throwIfRefused();
+        save(changes.recordsBefore());
+        Plan done = reconcile(false, listener.andThen(step -> {
+            log.atLevel(step.changesServer() ? Level.INFO : Level.WARN).log("{}", step.sentence());
+        }));
+        save(changes.recordsAfter());
+        contents.templates().forEach(template -> log.info("{}", template.summary()));
+        done.warnings().forEach(warning -> log.warn("{}", warning));
+        long removed = done.count(Action.REMOVE);
+        log.info(
+                "Applied {}: {} created, {} changed, {} unchanged{}",
+                given.describe(),
+                done.count(Action.CREATE),
+                done.count(Action.CHANGE),
+                done.unchanged(),
+                removed == 0 ? "" : ", " + removed + " removed");
+        return done;
+    }
+
+    private void save(List<FileRecord> records) {
+        if (!records.isEmpty()) {
+            records().save(records.stream().map(FileRecord::toStored).toList());
+        }
+    }
+
+    private Plan reconcile(boolean isPlan, Consumer<Step> listener) {
+        List<Step> steps = new ArrayList<>();
+        Consumer<Step> report = listener.andThen(steps::add);
+        Problems problems = new Problems(changes::isOutdated);
+        Reconciler reconciler = new Reconciler(changes, isPlan, report);
         // One change, because each one makes every server visit all functions
         engine.beans().getBean(FunctionService.class).asOneChange(() -> {
-            limit.exempting(() -> contents.declarations().forEach(each -> each.apply(engine, reconciler, problems)));
-            problems.throwIfAny(QueueFiles.SETTING, given.describe());
+            contents.declarations().forEach(each -> each.apply(engine, reconciler, problems));
+            if (!isPlan) {
+                problems.throwIfAny(QueueFiles.SETTING, given.describe());
+            }
             // Last, so that a topic whose subscription has moved is never without one
             apis.forEach(api -> api.removeDropped(engine, reconciler));
         });
-        contents.reportTemplates(log::info, log::warn);
-        new UndeclaredQueues(contents.declarations())
-                .missing(queue -> engine.queues().find(queue).isPresent())
-                .forEach(log::warn);
-        log.info("{}", reconciler.summary(given.describe()));
+        if (problems.count() > 0) {
+            return Plan.refused(problems);
+        }
+        leftUndone().forEach(report);
+        List<String> warnings = Stream.concat(
+                        contents.templates().stream().flatMap(template -> template.warnings().stream()),
+                        check.warnings().stream())
+                .toList();
+        return new Plan(id(steps), files(), steps, reconciler.unchanged(), List.of(), warnings);
+    }
+
+    private List<Step> leftUndone() {
+        List<Step> steps = new ArrayList<>();
+        for (Match match : changes.matches()) {
+            String file = match.file().origin().file();
+            if (match.outdated() != null) {
+                steps.add(Step.leave(
+                        file,
+                        file + " is outdated, because " + match.outdated() + ". This server has changed nothing for"
+                                + " it. Give the server the current file, or return to this one with the apply command"));
+            }
+        }
+        changes.waitingFiles()
+                .forEach(source -> steps.add(Step.leave(
+                        source.file(),
+                        source.file() + " declares other things while " + String.join(", ", given.missing())
+                                + " is missing. Nothing that it declared before is removed")));
+        changes.leftovers().forEach((id, file) -> {
+            String title = titleOf(id).orElseThrow();
+            steps.add(Step.leave(
+                    title,
+                    "Left " + title + ", which a file without a name declared at the path of "
+                            + file.origin().file() + ". That may have been another application's file. If it was an"
+                            + " earlier version of this one, delete it in the console. " + NAME_REMEDY));
+        });
+        return steps;
+    }
+
+    private List<Plan.PlannedFile> files() {
+        return changes.matches().stream()
+                .map(match -> new Plan.PlannedFile(
+                        match.file().origin().file(),
+                        match.file().origin().name(),
+                        !match.previous().version().isEmpty()))
+                .toList();
+    }
+
+    /** Leaves out the numbers of messages, which change all the time. */
+    private String id(List<Step> steps) {
+        List<String> files = changes.matches().stream()
+                .map(match -> match.file().origin().name() + " " + match.file().version())
+                .toList();
+        List<String> planned =
+                steps.stream().filter(Step::changesServer).map(Step::sentence).toList();
+        return DeclaredValues.digest(List.of(files, planned));
     }
 }

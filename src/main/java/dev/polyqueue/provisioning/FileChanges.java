@@ -1,10 +1,14 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Edits.Basis;
 import dev.polyqueue.provisioning.FileRecord.Content;
+import dev.polyqueue.provisioning.RecordFinder.Match;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,56 +16,149 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares a server's files with their records. Only what these files once declared can be reset or removed, and only
- * if no other recorded file declares it: one that another server loads, or an optional one that is missing.
+ * Compares some files with their records. Only what these files once declared can be reset or removed, and only if no
+ * other recorded file declares it: one that another server loads, or an optional one that is missing.
  */
 public final class FileChanges {
 
     /** For files that tests send. They have no records, so all their values are set, and nothing is removed. */
-    static final FileChanges UNRECORDED = new FileChanges(GivenFiles.NONE, List.of(), List.of());
+    static final FileChanges UNRECORDED = new FileChanges(
+            new GivenFiles(List.of(), List.of(), List.of()), List.of(), List.of(), Occasion.COMMAND, id -> false);
 
-    /** Stands for a value that an unfinished start may or may not have set. It equals no digest. */
-    private static final String UNKNOWN = "";
+    /** Stands for a value that an unfinished run may or may not have set. It equals no digest. */
+    static final String UNKNOWN = "";
 
-    private static final int MAX_VERSIONS = 10;
+    private final Occasion occasion;
+    private final Function<String, Source> sourceOf;
+    private final List<Match> all;
 
-    private final List<LoadedFile> files;
+    /** Those that are not outdated. */
+    private final List<Match> files;
+
     private final List<FileRecord> others;
+    private final Map<DeclarationId, LoadedFile> leftovers = new LinkedHashMap<>();
+    private final Set<UUID> superseded = new HashSet<>();
     private final boolean isOptionalFileGone;
 
-    /** @param records with the most recently applied file first */
-    FileChanges(GivenFiles given, List<Declared> declared, List<FileRecord> records) {
-        this.files = LoadedFile.allOf(given, declared, records);
-        Set<UUID> own = previous().map(FileRecord::id).collect(Collectors.toSet());
-        this.others =
-                records.stream().filter(record -> !own.contains(record.id())).toList();
-        List<String> missing =
-                given.missing().stream().map(LoadedFile::absolute).toList();
+    /** The files with which a start returns to an earlier version, although nobody may have decided that. */
+    private final List<LoadedFile> returned;
+
+    /**
+     * @param records with the most recently applied file first
+     * @param exists tells whether a subscription or trigger exists
+     */
+    FileChanges(
+            GivenFiles given,
+            List<Declared> declared,
+            List<FileRecord> records,
+            Occasion occasion,
+            Predicate<DeclarationId> exists) {
+        this.occasion = occasion;
+        this.sourceOf = given.sourceFinder();
+        this.all = new RecordFinder(LoadedFile.allOf(given, declared), records, occasion, exists).matchAll();
+        this.files = all.stream().filter(match -> match.outdated() == null).toList();
+        Set<UUID> own = files.stream().map(match -> match.previous().id()).collect(Collectors.toSet());
+        this.others = records.stream().filter(record -> !own.contains(record.id())).toList();
+        findLeftovers(exists);
+        this.returned = files.stream()
+                .filter(match -> occasion.isStart() && match.previous().hasHad(match.file().version()) && differs(match))
+                .map(Match::file)
+                .toList();
+        List<String> missing = given.missing().stream().map(Source::absolute).toList();
         this.isOptionalFileGone = others.stream().anyMatch(record -> missing.contains(record.path()));
     }
 
     /**
-     * Whether a file waits for an optional one to return, like a template whose imports have become stand-ins. Nothing
-     * that it declared is removed, and its record stays that of an unfinished start.
+     * An unnamed record at a file's path may be that of its earlier version. It counts as another file's only while a
+     * subscription or trigger exists that it alone has.
      */
-    private boolean isWaiting(LoadedFile file) {
-        return isOptionalFileGone && file.isChangedByOthers();
+    private void findLeftovers(Predicate<DeclarationId> exists) {
+        Map<FileRecord, LoadedFile> doubtful = new IdentityHashMap<>();
+        for (FileRecord record : others) {
+            if (record.name() == null && all.stream().noneMatch(match -> match.previous().id().equals(record.id()))) {
+                files.stream()
+                        .map(Match::file)
+                        .filter(file -> file.liesAt(record))
+                        .findFirst()
+                        .ifPresent(file -> doubtful.put(record, file));
+            }
+        }
+        List<FileRecord> certain =
+                others.stream().filter(record -> !doubtful.containsKey(record)).toList();
+        for (FileRecord record : others) {
+            LoadedFile file = doubtful.get(record);
+            if (file == null) {
+                continue;
+            }
+            List<DeclarationId> left = record.ids()
+                    .filter(id -> id.isRemovable() && !isDeclared(id) && previous().noneMatch(mine -> mine.has(id)))
+                    .filter(id -> certain.stream().noneMatch(other -> other.has(id)))
+                    .filter(exists)
+                    .toList();
+            left.forEach(id -> leftovers.putIfAbsent(id, file));
+            if (left.isEmpty()) {
+                superseded.add(record.id());
+            }
+        }
     }
 
-    List<String> waitingFiles() {
-        return files.stream().filter(this::isWaiting).map(LoadedFile::path).toList();
+    /** The other records that protect what they declare. */
+    private Stream<FileRecord> owners() {
+        return others.stream().filter(record -> !superseded.contains(record.id()));
     }
 
-    private Stream<LoadedFile> settled() {
-        return files.stream().filter(file -> !isWaiting(file));
+    private boolean isDeclared(DeclarationId id) {
+        return all.stream().anyMatch(match -> match.file().declares(id));
+    }
+
+    /** Each file with its record, including the outdated ones. */
+    List<Match> matches() {
+        return all;
+    }
+
+    /** The existing subscriptions and triggers that an unnamed file declared at one of these files' paths. */
+    Map<DeclarationId, LoadedFile> leftovers() {
+        return leftovers;
+    }
+
+    /** Whether a location is in a file that must change nothing. */
+    boolean isOutdated(Location location) {
+        return files.size() < all.size()
+                && all.stream()
+                        .anyMatch(match -> match.outdated() != null
+                                && match.file().origin().equals(sourceOf.apply(location.file())));
+    }
+
+    /**
+     * Whether a file waits for an optional one to return, like a template whose imports have become stand-ins: nobody
+     * has edited it, and yet it declares other things. Nothing that it declared is removed, and its record stays that
+     * of an unfinished run.
+     */
+    private boolean isWaiting(Match match) {
+        return isOptionalFileGone
+                && match.file().source().equals(match.previous().content().source())
+                && !match.previous().isAtVersion(match.file().version());
+    }
+
+    List<Source> waitingFiles() {
+        return files.stream()
+                .filter(this::isWaiting)
+                .map(match -> match.file().origin())
+                .toList();
+    }
+
+    private Stream<Match> settled() {
+        return files.stream().filter(match -> !isWaiting(match));
     }
 
     boolean isRecorded() {
-        return !files.isEmpty();
+        return !all.isEmpty();
     }
 
     /** What has changed in a declaration, even if it has moved from one file to another. */
@@ -84,8 +181,7 @@ public final class FileChanges {
         });
         Set<String> removed = droppedKeys(id);
         removed.removeAll(keptKeys(id).keySet());
-        boolean hasReturned =
-                files.stream().anyMatch(file -> file.declarations().containsKey(id.text()) && file.hasReturned());
+        boolean hasReturned = returned.stream().anyMatch(file -> file.declares(id));
         Basis basis = known.isEmpty() ? Basis.NOTHING : isFirst ? Basis.OTHER_FILE : Basis.OWN_FILE;
         return new Edits(changed, removed, basis, isFirst || hasReturned);
     }
@@ -96,60 +192,56 @@ public final class FileChanges {
 
     private Set<String> droppedKeys(DeclarationId id) {
         Set<String> keys = new TreeSet<>();
-        settled().forEach(file -> keys.addAll(file.previous().valuesOf(id).keySet()));
-        files.forEach(file -> keys.removeAll(
-                file.declarations().getOrDefault(id.text(), Map.of()).keySet()));
+        settled().forEach(match -> keys.addAll(match.previous().valuesOf(id).keySet()));
+        all.forEach(match -> keys.removeAll(
+                match.file().declarations().getOrDefault(id.text(), Map.of()).keySet()));
         return keys;
     }
 
-    /** The keys that these files have dropped from a declaration, with the path of another file that has them. */
+    /** The keys that these files have dropped from a declaration, each with another file that has it. */
     Map<String, String> keptKeys(DeclarationId id) {
         Map<String, String> kept = new TreeMap<>();
         for (String key : droppedKeys(id)) {
-            others.stream()
-                    .filter(record -> record.valuesOf(id).containsKey(key))
-                    .forEach(record -> kept.putIfAbsent(key, record.path()));
+            owners().filter(record -> record.valuesOf(id).containsKey(key))
+                    .forEach(record -> kept.putIfAbsent(key, record.label()));
         }
         return kept;
     }
 
-    /** The children of objects of this kind that the files once declared, and no longer do. */
+    /** The subscriptions or triggers of objects of this kind that the files once declared, and no longer do. */
     public List<DeclarationId> dropped(String kind) {
         return settled()
-                .flatMap(file -> file.previous().ids())
-                .filter(id -> id.isChildOf(kind))
-                .filter(id ->
-                        files.stream().noneMatch(file -> file.declarations().containsKey(id.text())))
+                .flatMap(match -> match.previous().ids())
+                .filter(id -> id.isOf(kind) && id.isRemovable() && !isDeclared(id))
                 .distinct()
                 .toList();
     }
 
-    /** The path of another file that declares an object. */
+    /** Another file that declares an object. */
     Optional<String> otherFileOf(DeclarationId id) {
-        return others.stream()
-                .filter(record -> record.declares(id))
-                .map(FileRecord::path)
+        return owners().filter(record -> record.declares(id))
+                .map(FileRecord::label)
                 .findFirst();
     }
 
     /**
-     * The records to store before anything is applied. If the start then fails, the next one finishes or undoes its
-     * work, whichever version of the files it has.
+     * The records to store before anything is applied. If the run then fails, the next one finishes or undoes its work,
+     * whichever version of the files it has.
      */
     List<FileRecord> recordsBefore() {
-        return files.stream()
-                .filter(file ->
-                        !file.declarations().equals(file.previous().content().declarations()))
-                .map(this::recordBefore)
-                .toList();
+        return files.stream().filter(FileChanges::differs).map(this::recordBefore).toList();
     }
 
-    private FileRecord recordBefore(LoadedFile file) {
-        FileRecord previous = file.previous();
+    private static boolean differs(Match match) {
+        return !match.file().declarations().equals(match.previous().content().declarations());
+    }
+
+    private FileRecord recordBefore(Match match) {
+        FileRecord previous = match.previous();
         Map<String, Map<String, String>> declarations =
                 new TreeMap<>(previous.content().declarations());
         Set<String> announced = new TreeSet<>(previous.content().announced());
-        file.declarations().forEach((text, wanted) -> {
+        match.file().declarations().forEach((text, wanted) -> {
             DeclarationId id = new DeclarationId(text);
             if (isFirst(id)) {
                 announced.add(text);
@@ -160,29 +252,32 @@ public final class FileChanges {
                 declarations.put(text, values);
             }
         });
-        Content content = previous.content();
-        return new FileRecord(
-                previous.id(), file.path(), new Content(declarations, announced, content.versions(), content.source()));
+        return record(match, previous.unfinished(declarations, announced));
     }
 
     /** The records to store once everything is applied. */
     List<FileRecord> recordsAfter() {
         return settled()
-                .filter(file -> !file.declarations().isEmpty()
-                        || file.previous().ids().findAny().isPresent())
-                .map(file -> {
-                    List<String> versions = Stream.concat(
-                                    Stream.of(file.version()), file.previous().content().versions().stream())
-                            .distinct()
-                            .limit(MAX_VERSIONS)
-                            .toList();
-                    Content content = new Content(file.declarations(), Set.of(), versions, file.source());
-                    return new FileRecord(file.previous().id(), file.path(), content);
-                })
+                .filter(match -> match.file().origin().name() != null
+                        || !match.file().declarations().isEmpty()
+                        || !match.previous().version().isEmpty()
+                        || match.previous().ids().findAny().isPresent())
+                .map(match -> record(match, match.previous().finished(match.file(), !occasion.isStart())))
                 .toList();
     }
 
+    /** A record keeps its name, and only a server moves it to another path. */
+    private FileRecord record(Match match, Content content) {
+        FileRecord previous = match.previous();
+        Source origin = match.file().origin();
+        return new FileRecord(
+                previous.id(),
+                origin.name() == null ? previous.name() : origin.name(),
+                occasion.isStart() ? origin.path() : previous.path(),
+                content);
+    }
+
     private Stream<FileRecord> previous() {
-        return files.stream().map(LoadedFile::previous);
+        return files.stream().map(Match::previous);
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A mapping in an exported queue file, such as a queue. Leaves out values that are null, empty or the default. */
@@ -19,7 +20,8 @@ public final class FileEntry {
 
     private static final JsonMapper PASCAL_CASE = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
-            .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+.changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
             .build();
 
     /** Depends only on the content, so the order in which objects were created does not show. */
@@ -62,6 +64,15 @@ public final class FileEntry {
         Map<String, Object> defaultValues = PASCAL_CASE.convertValue(defaults, type);
         PASCAL_CASE.convertValue(actual, type).forEach((key, value) -> put(key, value, defaultValues.get(key)));
         return this;
+    }
+
+    /** A record's component by its name in a file, such as {@code BatchSize}; null if it has no value. */
+    public static @Nullable Object component(Record record, String key) {
+        return PASCAL_CASE.convertValue(record, Map.class).get(key);
+    }
+
+    static String toJson(Object value) {
+        return PASCAL_CASE.writeValueAsString(value);
     }
 
     /** Adds a list of entries, sorted by their first values. */

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -23,28 +25,37 @@ import org.springframework.core.env.Environment;
  *
  * @param name the path as the user gave it
  * @param optional whether the file may be missing
+ * @param givenName from {@code name=path}, for a template, which cannot say its own name
  */
-public record QueueFile(String name, Path path, boolean optional) {
+public record QueueFile(String name, Path path, boolean optional, @Nullable String givenName) {
 
     private static final String OPTIONAL = "optional:";
     private static final String ELASTICMQ = ".conf";
+    private static final Pattern NAMED = Pattern.compile("(?s)(" + Source.NAME_PATTERN + ")=(.+)");
 
     /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the setting is not a valid path */
-    static QueueFile of(String setting) {
+    public static QueueFile of(String setting) {
         String text = setting.strip();
         boolean optional = text.startsWith(OPTIONAL);
         String name = optional ? text.substring(OPTIONAL.length()).strip() : text;
         try {
             if (!name.isEmpty()) {
-                // Compose normalizes the path at which it mounts the file, so "a/../b" has no directory "a"
-                Path path = Path.of(name);
-                return new QueueFile(name, Files.exists(path) ? path : path.normalize(), optional);
+                Matcher named = NAMED.matcher(name);
+                return named.matches() && !Files.exists(Path.of(name))
+                        ? of(named.group(2), optional, named.group(1))
+                        : of(name, optional, null);
             }
         } catch (InvalidPathException notAPath) {
             // rejected below
         }
         throw QueueFileSettings.invalid(
                 "must be a file path or a comma-separated list of paths, but is \"" + setting + "\"");
+    }
+
+    private static QueueFile of(String name, boolean optional, @Nullable String givenName) {
+        // Compose normalizes the path at which it mounts the file, so "a/../b" has no directory "a"
+        Path path = Path.of(name);
+        return new QueueFile(name, Files.exists(path) ? path : path.normalize(), optional, givenName);
     }
 
     /** The files of the setting {@code polyqueue.queues}. */
@@ -64,7 +75,7 @@ public record QueueFile(String name, Path path, boolean optional) {
     }
 
     private QueueFile resolvedIn(Path directory) {
-        return new QueueFile(directory.resolve(path).toString(), directory.resolve(path), optional);
+        return new QueueFile(directory.resolve(path).toString(), directory.resolve(path), optional, givenName);
     }
 
     public boolean isMissingOptional() {
@@ -115,26 +126,42 @@ public record QueueFile(String name, Path path, boolean optional) {
      * @throws dev.polyqueue.platform.settings.InvalidSettingException if a file is missing or cannot be opened
      */
     List<Value> read(Problems problems) {
-        Value manifest = Files.isRegularFile(path.resolve(CdkManifest.FILE))
-                ? child(CdkManifest.FILE).parse(problems)
-                : null;
-        if (manifest == null) {
-            return Stream.ofNullable(parse(problems)).toList();
+        return parts(problems)
+                .flatMap(part -> Stream.ofNullable(part.parse(problems)))
+                .toList();
+    }
+
+    /** Like {@link #read}, but returns the texts, for a running server to parse. */
+    public List<Upload.File> texts(Problems problems) {
+        return parts(problems)
+                .flatMap(part -> Stream.ofNullable(part.text(problems))
+                        .map(text -> new Upload.File(CdkManifest.normalize(part.name), text)))
+                .toList();
+    }
+
+    private Stream<QueueFile> parts(Problems problems) {
+        QueueFile manifest = child(CdkManifest.FILE);
+        if (!Files.isRegularFile(manifest.path)) {
+            return Stream.of(this);
         }
-        Stream<Value> stacks = new CdkManifest(manifest)
-                .stacks()
-                .flatMap(stack -> Stream.ofNullable(child(stack.templateFile()).parse(problems)));
-        return Stream.concat(Stream.of(manifest), stacks).toList();
+        return Stream.ofNullable(manifest.parse(problems))
+                .flatMap(parsed -> Stream.concat(
+                        Stream.of(manifest), new CdkManifest(parsed).stacks().map(stack -> child(stack.templateFile()))));
     }
 
     private QueueFile child(String file) {
-        return new QueueFile(Path.of(name).resolve(file).toString(), path.resolve(file), false);
+        return new QueueFile(Path.of(name).resolve(file).toString(), path.resolve(file), false, givenName);
     }
 
     private @Nullable Value parse(Problems problems) {
+        String text = text(problems);
+        return text == null ? null : new YamlFile(name, problems).read(text);
+    }
+
+    private @Nullable String text(Problems problems) {
         checkExists();
         try {
-            return new YamlFile(name, problems).read(TextFile.read(path));
+            return TextFile.read(path);
         } catch (NotUnicodeException notUnicode) {
             problems.add(Location.of(name), "the file " + NotUnicodeException.REASON);
             return null;

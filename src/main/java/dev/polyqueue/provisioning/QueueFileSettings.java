@@ -10,7 +10,8 @@ import org.springframework.core.env.Environment;
 /**
  * The setting {@code polyqueue.queues}.
  *
- * @param queues the queue files to apply at startup. Prefix a path with {@code optional:} if the file might not exist
+ * @param queues the queue files to apply at startup. Prefix a path with {@code optional:} if the file might not exist,
+ *     and with {@code name=} to name a template
  */
 @ConfigurationProperties(QueueFileSettings.PREFIX)
 record QueueFileSettings(@DefaultValue List<String> queues) {

@@ -46,23 +46,24 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         Problems problems = new Problems();
         GivenFiles given = read(context.getEnvironment(), problems);
         DeclaredQueues queues =
-                new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context);
+                new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context.getBeanFactory());
         context.registerBean(DeclaredQueues.class, () -> queues);
         context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
-        if (!given.names().isEmpty()) {
+        context.registerBean(FilePlanner.class, () -> new FilePlanner(apis, queues, context));
+        if (!given.sources().isEmpty()) {
             Contents declared = queues.read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
             problems.throwIfAny(SETTING, given.describe());
             context.registerBean(
                     BEAN,
                     BeforeWebServer.class,
                     () -> new BeforeWebServer(
-                            () -> new FileApplier(apis, given, declared, queues.engine()).applyChanges()));
+                            () -> context.getBean(ServerFiles.class).start(given, occasion -> new FileApplier(apis, given, declared, queues.engine(), occasion))));
         }
     }
 
     /** Replaces the files that the settings name. */
     public static void select(List<String> files, ConfigurableEnvironment environment) {
-        Map<String, Object> list = new HashMap<>();
+        Map<String, Object> list = new HashMap<>(files.isEmpty() ? Map.of(SETTING, "") : Map.of());
         for (int index = 0; index < files.size(); index++) {
             list.put(SETTING + "[" + index + "]", files.get(index));
         }
@@ -70,7 +71,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     }
 
     /**
-     * Runs the checks of {@link #initialize}. Reports on the templates, and warns of misspelled queues.
+     * Runs a start's checks without a server. Reports on the templates, and warns of names that no file declares.
      *
      * @throws InvalidSettingException with all mistakes, one per line
      */
@@ -81,7 +82,9 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
                 .read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
         declared.reportTemplates(info, warning);
         problems.throwIfAny(SETTING, given.describe());
-        new UndeclaredQueues(declared.declarations()).misspelled().forEach(warning);
+        FileCheck check = FileCheck.run(declared.declarations(), null, FileChanges.UNRECORDED);
+        check.warnings().forEach(warning);
+        check.problems().throwIfAny(SETTING, given.describe());
     }
 
     /** The mistakes, for a user who has named the files on the command line and not in the setting. */
@@ -90,9 +93,6 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     }
 
     private GivenFiles read(ConfigurableEnvironment environment, Problems problems) {
-        List<QueueFile> yaml = QueueFile.allOf(environment).stream()
-                .filter(file -> !file.isElasticMq())
-                .toList();
-        return GivenFiles.read(yaml, converted, problems);
+        return GivenFiles.read(QueueFile.allOf(environment), converted, problems);
     }
 }

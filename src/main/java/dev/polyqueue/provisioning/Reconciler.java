@@ -2,6 +2,8 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.Step.Action;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,38 +15,35 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates missing objects and applies the files' changes to the others. Logs each change, and counts the outcomes. */
+/**
+ * Creates missing objects and applies the files' changes to the others, and reports each {@link Step}. For a plan, it
+ * only reports.
+ */
 public final class Reconciler {
 
     private static final int MAX_ATTEMPTS = 5;
 
     private final FileChanges changes;
-    private final Consumer<String> info;
-    private final Consumer<String> warning;
+    private final boolean isPlan;
+    private final Consumer<Step> listener;
 
     /** The objects that may be changed, namely those that this instance has created; null for all objects. */
     private @Nullable Set<DeclarationId> changeable;
 
-    private int created;
-    private int changed;
     private int unchanged;
-    private int removed;
 
-    /**
-     * @param info receives a line for each object that was created, changed or removed
-     * @param warning receives a line for each difference that remains
-     */
-    Reconciler(FileChanges changes, Consumer<String> info, Consumer<String> warning) {
+    Reconciler(FileChanges changes, boolean isPlan, Consumer<Step> listener) {
         this.changes = changes;
-        this.info = info;
-        this.warning = warning;
+        this.isPlan = isPlan;
+        this.listener = listener;
     }
 
     /** Returns a reconciler that does not change objects that already existed. */
-    static Reconciler creatingOnly(Consumer<String> info) {
-        Reconciler reconciler = new Reconciler(FileChanges.UNRECORDED, info, info);
+    static Reconciler creatingOnly(Consumer<Step> listener) {
+        Reconciler reconciler = new Reconciler(FileChanges.UNRECORDED, false, listener);
         reconciler.changeable = new HashSet<>();
         return reconciler;
     }
@@ -54,29 +53,46 @@ public final class Reconciler {
      *
      * @param differences empty if the object already has the values
      * @param apply returns the changed object, or empty if it no longer exists
+     * @param loss tells how it can lose the object's messages. It may count them, so only a plan asks
      */
-    public record Change<T>(List<Difference> differences, Supplier<Optional<T>> apply) {
+    public record Change<T>(
+            List<Difference> differences, Supplier<Optional<T>> apply, Supplier<@Nullable String> loss) {
+
+        public Change(List<Difference> differences, Supplier<Optional<T>> apply) {
+            this(differences, apply, () -> null);
+        }
 
         /**
          * Creates a change whose differences are the keys that would alter the definition.
          *
          * @param changesByKey for each edited key, how it changes a definition
+         * @param valueOf reads a key's value from a definition, without secrets
          * @param apply changes the object with the given operator
          */
         public static <T, D> Change<T> of(
                 D definition,
                 Map<String, UnaryOperator<D>> changesByKey,
+                BiFunction<D, String, @Nullable Object> valueOf,
                 Function<UnaryOperator<D>, Optional<T>> apply) {
             return new Change<>(
-                    differences(definition, changesByKey), () -> apply.apply(before -> applyAll(changesByKey, before)));
+                    differences(definition, changesByKey, valueOf),
+                    () -> apply.apply(before -> applyAll(changesByKey, before)));
         }
 
-        /** The keys that would alter the definition. */
-        public static <D> List<Difference> differences(D definition, Map<String, UnaryOperator<D>> changesByKey) {
-            return changesByKey.entrySet().stream()
-                    .filter(entry -> !entry.getValue().apply(definition).equals(definition))
-                    .map(entry -> Difference.in(entry.getKey()))
-                    .toList();
+        /** The keys that would alter the definition. The parameters are those of {@link #of}. */
+        public static <D> List<Difference> differences(
+                D definition,
+                Map<String, UnaryOperator<D>> changesByKey,
+                BiFunction<D, String, @Nullable Object> valueOf) {
+            List<Difference> differences = new ArrayList<>();
+            changesByKey.forEach((key, change) -> {
+                D after = change.apply(definition);
+                if (!after.equals(definition)) {
+                    differences.add(
+                            Difference.between(key, valueOf.apply(definition, key), valueOf.apply(after, key)));
+                }
+            });
+            return differences;
         }
 
         /** Applies the changes of all keys to a definition. */
@@ -87,10 +103,29 @@ public final class Reconciler {
             }
             return result;
         }
+
+        /** Adds the loss that a key's change brings. */
+        public Change<T> losing(String key, Supplier<@Nullable String> how) {
+            return has(key) ? new Change<>(differences, apply, how) : this;
+        }
+
+        private boolean has(String key) {
+            return differences.stream().anyMatch(difference -> difference.key().equals(key));
+        }
     }
 
     public FileChanges changes() {
         return changes;
+    }
+
+    /** Whether nothing must be changed. */
+    public boolean isPlan() {
+        return isPlan;
+    }
+
+    /** Whether a declaration is in an outdated file, and so has no effect. */
+    public boolean skips(Declared declared) {
+        return changes.isOutdated(declared.location());
     }
 
     /**
@@ -99,8 +134,9 @@ public final class Reconciler {
      * @param create returns empty if the object already exists
      * @param change must leave everything that can fail to {@link Change#apply}, because it also compares
      * @param unavailable supplies the API's error in case every attempt fails
+     * @return the object as it is now. It can be missing only in a plan, or if the declaration is skipped
      */
-    public <T> T reconcile(
+    public <T> Optional<T> reconcile(
             Declared declared,
             Supplier<Optional<T>> find,
             Supplier<Optional<T>> create,
@@ -108,12 +144,17 @@ public final class Reconciler {
             Supplier<? extends RuntimeException> unavailable) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<T> present = find.get();
-            Optional<T> result = present.isEmpty() ? create.get() : change(declared, present.get(), change);
-            if (result.isPresent()) {
+            if (skips(declared)) {
+                return present;
+            }
+            Optional<T> result = present.isPresent()
+                    ? change(declared, present.get(), change)
+                    : isPlan ? Optional.empty() : create.get();
+            if (result.isPresent() || isPlan) {
                 if (present.isEmpty()) {
                     reportCreated(declared);
                 }
-                return result.get();
+                return result;
             }
         }
         throw unavailable.get();
@@ -124,13 +165,16 @@ public final class Reconciler {
             return Optional.of(present);
         }
         Change<T> change = changeFor.apply(present, changes.editsOf(declared));
-        Optional<T> result = change.differences().isEmpty()
+        Optional<T> result = change.differences().isEmpty() || isPlan
                 ? Optional.of(present)
                 : change.apply().get();
         result.ifPresent(after -> reportChanged(
                 declared,
                 change.differences(),
-                all -> changeFor.apply(after, all).differences()));
+                isPlan ? change.loss().get() : null,
+                all -> changeFor.apply(after, all).differences().stream()
+                        .filter(difference -> !isPlan || !change.has(difference.key()))
+                        .toList()));
         return result;
     }
 
@@ -139,51 +183,61 @@ public final class Reconciler {
     }
 
     void reportCreated(Declared declared) {
-        created++;
         if (changeable != null) {
             changeable.add(declared.id());
         }
-        info.accept("Created " + declared.title() + " (" + declared.location() + ")");
+        listener.accept(Step.of(Action.CREATE, declared, List.of()));
     }
 
     /**
      * @param applied empty if nothing has changed
      * @param remaining finds what some edits would still change
      */
-    void reportChanged(Declared declared, List<Difference> applied, Function<Edits, List<Difference>> remaining) {
+    void reportChanged(
+            Declared declared,
+            List<Difference> applied,
+            @Nullable String loss,
+            Function<Edits, List<Difference>> remaining) {
         if (applied.isEmpty()) {
             unchanged++;
         } else {
-            changed++;
-            info.accept("Changed " + declared.title() + ": " + join(applied, Difference::asChange) + " ("
-                    + declared.location() + ")");
+            String losses = Stream.concat(
+                            Stream.ofNullable(loss),
+                            applied.stream().flatMap(difference -> Losses.of(declared.id(), difference).stream()))
+                    .distinct()
+                    .collect(Collectors.joining("; "));
+            listener.accept(Step.of(Action.CHANGE, declared, applied).losing(isPlan && !losses.isEmpty() ? losses : null));
         }
         if (changes.isRecorded()) {
             List<Difference> drift = remaining.apply(Edits.all(declared));
             if (!drift.isEmpty()) {
-                warnOfDifference(
-                        declared.location(),
-                        declared,
-                        join(drift, Difference::asState) + ". The server keeps a value until it changes in the file");
+                listener.accept(Step.of(Action.KEEP, declared, drift));
             }
             changes.keptKeys(declared.id()).forEach((key, file) -> reportKept(key + " of " + declared.title(), file));
         }
     }
 
-    private static String join(List<Difference> differences, Function<Difference, String> text) {
-        return differences.stream().map(text).collect(Collectors.joining(", "));
-    }
-
     /**
-     * Warns that an object still differs from its declaration.
+     * Reports that an object cannot take a declared value. A start goes on, but {@code apply} is refused.
      *
      * @param how the difference, and how the user can resolve it
      */
-    public void warnOfDifference(Location location, Declared declared, String how) {
-        warning.accept(declared.title() + " differs from its declaration: " + how + " (" + location + ")");
+    public void reportImpossible(Location location, Declared declared, String how) {
+        report(Action.IMPOSSIBLE, location, declared, how);
     }
 
-    /** Whether an object that the files have dropped may be removed. If another file declares it, logs that. */
+    /** Reports that an object differs from its declaration because somebody has changed it. */
+    public void reportChangedByHand(Declared declared, String how) {
+        report(Action.KEEP, declared.location(), declared, how);
+    }
+
+    private void report(Action action, Location location, Declared declared, String how) {
+        if (!skips(declared)) {
+            listener.accept(new Step(action, declared.title(), location.toString(), List.of(), how, null));
+        }
+    }
+
+    /** Whether an object that the files have dropped may be removed. If another file declares it, reports that. */
     public boolean mayRemove(DeclarationId dropped, String title) {
         Optional<String> other = changes.otherFileOf(dropped);
         other.ifPresent(file -> reportKept(title, file));
@@ -191,21 +245,22 @@ public final class Reconciler {
     }
 
     private void reportKept(String what, String otherFile) {
-        warning.accept("Kept " + what + ", because " + otherFile + " declared it when a server last applied that file");
+        listener.accept(Step.leave(
+                what, "Kept " + what + ", because " + otherFile + " declared it when a server last applied that file"));
     }
 
-    public void reportRemoved(String title) {
-        removed++;
-        info.accept("Removed " + title + ", which is no longer declared");
+    /** @param loss null if it loses no messages */
+    public void reportRemoved(String title, @Nullable String loss) {
+        listener.accept(new Step(Action.REMOVE, title, null, List.of(), null, loss));
     }
 
-    /**
-     * Summarizes the counts in one line.
-     *
-     * @param files the names of the queue files
-     */
-    String summary(String files) {
-        return "Applied " + files + ": " + created + " created, " + changed + " changed, " + unchanged + " unchanged"
-                + (removed == 0 ? "" : ", " + removed + " removed");
+    /** Reports that a subscription makes way for a new one. */
+    void reportReplaced(String title, @Nullable String loss) {
+        listener.accept(new Step(Action.REMOVE, title, null, List.of(), "a new one replaces it", loss));
+    }
+
+    /** How many of the declared objects have stayed as they were. */
+    int unchanged() {
+        return unchanged;
     }
 }

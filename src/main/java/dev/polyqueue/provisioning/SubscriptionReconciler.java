@@ -1,15 +1,16 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Draft;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Applies the declared subscriptions of one API's topics. It handles a topic's subscriptions together, because reading
@@ -67,27 +70,64 @@ public record SubscriptionReconciler(
         return subscriptions;
     }
 
-    /** Creates and changes a topic's subscriptions, and returns the topic. */
-    public Topic apply(TopicService topics, Topic topic, List<? extends Subscriber> declared, Reconciler reconciler) {
-        Topic current = topic;
+    /**
+     * Creates and changes a topic's subscriptions.
+     *
+     * @param planned the definition that the topic will have, for a plan, which has neither created nor changed it
+     * @return the subscriptions by name as they are afterwards, or would be; empty if none are declared
+     */
+    public Map<String, Subscription> apply(
+            TopicService topics,
+            TopicKey key,
+            Supplier<TopicDefinition> planned,
+            List<? extends Subscriber> all,
+            Reconciler reconciler) {
+        List<? extends Subscriber> declared =
+                all.stream().filter(each -> !reconciler.skips(each)).toList();
+        Map<String, Subscription> after = Map.of();
+        if (reconciler.isPlan() && !declared.isEmpty()) {
+            Optional<Topic> topic = topics.find(key);
+            Function<Subscription, @Nullable String> losses = losses(topics, topic, reconciler);
+            return compare(key, planned.get(), topic.map(this::byName).orElse(Map.of()), declared, losses, reconciler)
+                    .report();
+        }
         for (int from = 0; from < declared.size(); from += MAX_PER_TRANSACTION) {
             List<? extends Subscriber> some =
                     declared.subList(from, Math.min(declared.size(), from + MAX_PER_TRANSACTION));
-            Outcome outcome = topics.edit(topic.key(), locked -> apply(locked, some, reconciler))
-                    .orElseThrow(noTopic);
-            outcome.reports().forEach(Runnable::run);
-            current = outcome.topic();
+            after = topics.edit(key, locked -> {
+                        Topic topic = locked.topic();
+                        Outcome outcome =
+                                compare(key, topic.definition(), byName(topic), some, any -> null, reconciler);
+                        locked.revise(outcome.replaced(), outcome.drafts());
+                        return outcome;
+                    })
+                    .orElseThrow(noTopic)
+                    .report();
         }
-        return current;
+        return after;
     }
 
     /** @param reports run after the commit, so that the log has only what has happened */
-    private record Outcome(Topic topic, List<Runnable> reports) {}
+    private record Outcome(
+            List<Subscription> replaced,
+            Collection<Draft> drafts,
+            Map<String, Subscription> after,
+            List<Runnable> reports) {
 
-    private Outcome apply(LockedTopic locked, List<? extends Subscriber> declared, Reconciler reconciler) {
-        Topic before = locked.topic();
-        TopicDefinition topic = before.definition();
-        Map<String, Subscription> present = byName(before);
+        Map<String, Subscription> report() {
+            reports.forEach(Runnable::run);
+            return after;
+        }
+    }
+
+    private Outcome compare(
+            TopicKey key,
+            TopicDefinition topic,
+            Map<String, Subscription> before,
+            List<? extends Subscriber> declared,
+            Function<Subscription, @Nullable String> losses,
+            Reconciler reconciler) {
+        Map<String, Subscription> present = new HashMap<>(before);
         List<Subscription> replaced = new ArrayList<>();
         Map<String, Draft> drafts = new LinkedHashMap<>();
         List<Runnable> reports = new ArrayList<>();
@@ -95,7 +135,10 @@ public record SubscriptionReconciler(
             Subscription existing = present.get(each.name());
             Edits edits = reconciler.changes().editsOf(each);
             if (existing == null || each.replaces(existing, edits)) {
-                Optional.ofNullable(existing).ifPresent(replaced::add);
+                if (existing != null) {
+                    replaced.add(existing);
+                    reports.add(() -> reconciler.reportReplaced(titleOf.apply(key, existing), losses.apply(existing)));
+                }
                 Draft draft = each.draft(topic);
                 drafts.put(each.name(), draft);
                 present.put(each.name(), unsaved(draft)); // a second file may declare it too
@@ -112,27 +155,48 @@ public record SubscriptionReconciler(
                     present.put(each.name(), unsaved(draft));
                 }
                 Subscription after = present.getOrDefault(each.name(), existing);
-                reports.add(
-                        () -> reconciler.reportChanged(each, differences, all -> each.differences(after, topic, all)));
+                reports.add(() ->
+                        reconciler.reportChanged(each, differences, null, all -> each.differences(after, topic, all)));
             }
         }
-        locked.revise(replaced, drafts.values());
-        return new Outcome(locked.topic(), reports);
+        return new Outcome(replaced, drafts.values(), present, reports);
+    }
+
+    /** Tells what removing a subscription would lose. Only a plan counts the pending pushes. */
+    private static Function<Subscription, @Nullable String> losses(
+            TopicService topics, Optional<Topic> topic, Reconciler reconciler) {
+        Supplier<Map<Long, Integer>> pending = SingletonSupplier.of(() -> topic.map(topics::waiting).orElse(List.of()).stream()
+                .collect(Collectors.toMap(WaitingPushes::subscriptionId, WaitingPushes::messages)));
+        return subscription ->
+                reconciler.isPlan() ? Losses.ofSubscription(pending.get().getOrDefault(subscription.id(), 0)) : null;
     }
 
     private static Subscription unsaved(Draft draft) {
         return new Subscription(0, draft.name(), draft.endpoint(), draft.format(), draft.definition(), 0, 0);
     }
 
+    /** See {@link ApiSection#titleFinder}. */
+    public Function<DeclarationId, Optional<String>> titleFinder(TopicService topics) {
+        Map<TopicKey, Map<String, Subscription>> known = new HashMap<>();
+        return id -> Optional.of(id).filter(any -> id.isOf(topicKind)).flatMap(any -> {
+            TopicKey key = key(id);
+            Map<String, Subscription> present = known.computeIfAbsent(
+                    key, absent -> topics.find(key).map(this::byName).orElse(Map.of()));
+            return Optional.ofNullable(present.get(id.names().get(3))).map(found -> titleOf.apply(key, found));
+        });
+    }
+
+    private TopicKey key(DeclarationId id) {
+        List<String> names = id.names();
+        return new TopicKey(provider, names.get(0), names.get(1), names.get(2));
+    }
+
     /** Removes the subscriptions that the files once declared, and no longer do. */
     public void removeDropped(TopicService topics, Reconciler reconciler) {
         reconciler.changes().dropped(topicKind).stream()
-                .collect(Collectors.groupingBy(DeclarationId::root, LinkedHashMap::new, Collectors.toList()))
-                .forEach((topic, dropped) -> {
-                    List<String> names = topic.names();
-                    topics.find(new TopicKey(provider, names.get(0), names.get(1), names.get(2)))
-                            .ifPresent(present -> remove(topics, present, dropped, reconciler));
-                });
+                .collect(Collectors.groupingBy(this::key, LinkedHashMap::new, Collectors.toList()))
+                .forEach((key, dropped) ->
+                        topics.find(key).ifPresent(present -> remove(topics, present, dropped, reconciler)));
     }
 
     private void remove(TopicService topics, Topic topic, List<DeclarationId> dropped, Reconciler reconciler) {
@@ -144,11 +208,14 @@ public record SubscriptionReconciler(
                 unwanted.add(subscription);
             }
         }
-        topics.edit(topic.key(), locked -> {
+        Optional<List<Subscription>> removed = reconciler.isPlan()
+                ? Optional.of(unwanted)
+                : topics.edit(topic.key(), locked -> {
                     locked.revise(unwanted, List.of());
                     return unwanted;
-                })
-                .orElse(List.of())
-                .forEach(subscription -> reconciler.reportRemoved(titleOf.apply(topic.key(), subscription)));
+                });
+        Function<Subscription, @Nullable String> losses = losses(topics, Optional.of(topic), reconciler);
+        removed.orElse(List.of())
+                .forEach(each -> reconciler.reportRemoved(titleOf.apply(topic.key(), each), losses.apply(each)));
     }
 }

@@ -51,7 +51,7 @@ final class UndeclaredQueues {
         return warnings.lines();
     }
 
-    private Optional<String> suggestion(QueueKey queue) {
+    Optional<String> suggestion(QueueKey queue) {
         return Spelling.correction(
                         queue.name(),
                         declared.stream()

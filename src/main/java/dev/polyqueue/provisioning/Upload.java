@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The queue files and templates that a test has sent.
+ * The queue files and templates that a test or a command has sent.
  *
  * @param parameters values for the templates' parameters
  */

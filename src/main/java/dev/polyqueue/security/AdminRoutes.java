@@ -3,6 +3,7 @@ package dev.polyqueue.security;
 import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
 
 import java.util.List;
+import org.springframework.http.HttpMethod;
 import org.springframework.security.web.util.matcher.OrRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
@@ -37,6 +38,12 @@ public final class AdminRoutes {
     /** Every request that may change something. */
     static final RequestMatcher CHANGES =
             request -> !List.of("GET", "HEAD", "OPTIONS").contains(request.getMethod());
+
+    /** A plan is posted, because it has a body, but only reads. */
+    private static final RequestMatcher PLANS = pathPattern(HttpMethod.POST, "/_polyqueue/queue-file/plan");
+
+    /** The {@link #CHANGES} that need an operator. */
+    static final RequestMatcher WRITES = request -> CHANGES.matches(request) && !PLANS.matches(request);
 
     private AdminRoutes() {}
 }

@@ -2,6 +2,8 @@ package dev.polyqueue.security;
 
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.JsonBody;
+import dev.polyqueue.provisioning.Difference;
+import dev.polyqueue.provisioning.Step;
 import dev.polyqueue.security.keys.UserDirectory;
 import dev.polyqueue.security.login.OidcLoginFailedEvent;
 import jakarta.servlet.AsyncEvent;
@@ -15,12 +17,14 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -35,7 +39,7 @@ import org.springframework.stereotype.Component;
 
 /** Logs logins, and changes and exports made outside the queue APIs. No line contains a password or a message. */
 @Component
-class AuditLog {
+public class AuditLog {
 
     private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
 
@@ -85,6 +89,18 @@ class AuditLog {
         log.warn("login-failed user=- address={} reason={}{}", safe(event.address()), safe(event.reason()), details);
     }
 
+    /** Logs one of the changes that a request makes by applying queue files. Values are left out. */
+    public void applied(HttpServletRequest request, Step step) {
+        String keys = step.differences().stream().map(Difference::key).collect(Collectors.joining(","));
+        log.info(
+                "apply user={} address={} action={} object={}{}",
+                safe(Objects.requireNonNullElse(request.getRemoteUser(), "-")),
+                safe(request.getRemoteAddr()),
+                step.action().name().toLowerCase(Locale.ROOT),
+                safe(step.object()),
+                keys.isEmpty() ? "" : " keys=" + safe(keys));
+    }
+
     private static String caller(String name, Authentication login) {
         String address = login.getDetails() instanceof WebAuthenticationDetails web ? web.getRemoteAddress() : "-";
         return "user=" + safe(name) + " address=" + safe(address);
@@ -123,7 +139,7 @@ class AuditLog {
     private boolean isAudited(HttpServletRequest request) {
         return request.getDispatcherType() == DispatcherType.REQUEST
                 && AdminRoutes.DATA.matches(request)
-                && (AdminRoutes.CHANGES.matches(request) || AdminRoutes.EXPORTS.matches(request))
+                && (AdminRoutes.WRITES.matches(request) || AdminRoutes.EXPORTS.matches(request))
                 && (request.getRemoteUser() != null || !mode.isSecured());
     }
 

@@ -102,7 +102,7 @@ class SecurityConfiguration {
         logins.getObject().configure(http);
         return http.authorizeHttpRequests(requests -> requests.requestMatchers(publicRoutes)
                         .permitAll()
-                        .requestMatchers(AdminRoutes.CHANGES)
+                        .requestMatchers(AdminRoutes.WRITES)
                         .hasRole(Role.OPERATOR.name())
                         .anyRequest()
                         .hasAnyRole(Role.VIEWER.name(), Role.OPERATOR.name()))

@@ -80,6 +80,7 @@ class KeptServerIT {
             "cluster_secret",
             "change_counter",
             "definition_size",
+            "running_server",
             "clock_lead",
             "discarded_consumer_group",
             "consumer_group_owner",

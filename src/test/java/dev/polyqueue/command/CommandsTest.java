@@ -3,6 +3,11 @@ package dev.polyqueue.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.platform.settings.Usage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -10,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"validate", "backup", "restore", "lease", "status", "stop", "prepare"})
+    @ValueSource(strings = {"validate", "plan", "apply", "backup", "restore", "lease", "status", "stop", "prepare"})
     void everyCommandHasItsOwnHelpAndIsInTheMainOne(String command) {
         assertThat(CommandRun.of(command, "--help").expect(0)).startsWith("Usage: java -jar polyqueue.jar " + command);
         assertThat(Usage.answer(new String[] {"--help"})).containsPattern("(?m)^  (\\w+, )?" + command);
@@ -18,9 +23,24 @@ class CommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            --url=http://me:hunter2@localhost:9 | must not contain a login
+            --url=localhost:9?hunter2           | must be like https://
+            --password=hunter2                  | Unknown option --password
+            --user=me                           | There is no password for me
+            """)
+    void aPasswordIsNeitherTakenFromAnArgumentNorRepeated(String option, String reason, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("q.yaml"), "{}");
+
+        assertThat(CommandRun.of(Map.of("POLYQUEUE_URL", "http://localhost:9"), null, "plan", file, option).expect(1)).contains(reason).doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             valdiate q.yaml        | Unknown command valdiate. Did you mean validate?
             validate q.yaml --hlep | Unknown option --hlep. Did you mean --help?
-            validate               | Missing required parameter: '<file>'
+            validate               | Name the files to check
+            apply q.yaml --ulr=x   | Unknown option --ulr. Did you mean --url?
+            apply q --password=x   | Unknown option --password.
             backup one two         | Unexpected argument two
             stop all               | Unexpected argument all
             """)

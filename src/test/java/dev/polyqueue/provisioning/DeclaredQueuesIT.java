@@ -197,6 +197,7 @@ class DeclaredQueuesIT {
 
     @Test
     void startupAppliesOnlyTheChangesToTheQueueFile(CapturedOutput output) throws Exception {
+        assertThat(DocumentedExamples.yaml()).contains("\nname: shop\n"); // so a subscription can move
         Path first = QueueFileFixture.file(folder, "queues.yaml", DocumentedExamples.yaml());
         try (TestServer server = start(first);
                 SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
@@ -246,18 +247,18 @@ class DeclaredQueuesIT {
                 .contains(
                         "SQS queue orders differs from its declaration: VisibilityTimeout is 7 instead of 60, tag team is"
                                 + " billing instead of shop.")
-                .contains("OCI queue billing differs from its declaration: visibilityInSeconds.")
+                .contains("OCI queue billing differs from its declaration: visibilityInSeconds is 7 instead of 45.")
                 .contains(
                         "OCI queue billing differs from its declaration: retentionInSeconds is 3600 and cannot be changed to 7200;")
-                .contains("Changed OCI consumer group large sums in billing: deadLetterQueueDeliveryCount (" + second)
-                .contains("Changed SNS topic events: DisplayName (" + second)
-                .contains(":000000000000:orders (sqs) to events: FilterPolicy (" + second)
-                .contains("Changed Lambda function billing: endpoint (" + second)
-                .contains("Changed trigger from invoices to billing: FilterCriteria (" + second)
-                .contains("Changed MNS queue mails: PollingWaitSeconds (" + second)
-                .contains("Changed MNS subscription to-mails to news: FilterTag (" + second)
+                .contains("Changed OCI consumer group large sums in billing: deadLetterQueueDeliveryCount 2 -> 3 (" + second)
+                .contains("Changed SNS topic events: DisplayName Shop -> Store (" + second)
+                .contains(":000000000000:orders (sqs) to events: FilterPolicy {\"kind\":[\"order\"]} -> {\"kind\":[\"refund\"]} (" + second)
+                .contains("Changed Lambda function billing: endpoint http://localhost:9000/2015-03-31/functions/function/invocations -> http://localhost:9001/")
+                .contains("Changed trigger from invoices to billing: FilterCriteria {\"Filters\":[{\"Pattern\":")
+                .contains("Changed MNS queue mails: PollingWaitSeconds 10 -> 11 (" + second)
+                .contains("Changed MNS subscription to-mails to news: FilterTag urgent -> calm (" + second)
                 .contains("Created MNS subscription to-web to news (" + second)
-                .contains("Applied " + second + ": 1 created, 7 changed, 9 unchanged");
+                .contains("Applied " + second + ": 1 created, 7 changed, 9 unchanged, 1 removed");
     }
 
     @Test

@@ -143,8 +143,8 @@ class FileEditsIT extends RestartFixture {
             +          DlqPolicy: {DeadLetterTargetQueue: failed}
             """;
 
-    private static final String FULL = FILE.replaceAll("(?m)^.", "");
-    private static final String BARE = FILE.replaceAll("(?m)^\\+.*\n", "").replaceAll("(?m)^.", "");
+    static final String FULL = FILE.replaceAll("(?m)^.", "");
+    static final String BARE = FILE.replaceAll("(?m)^\\+.*\n", "").replaceAll("(?m)^.", "");
 
     /** Takes a retention for both queues, as in {@code ", MessageRetentionPeriod: 60"}. */
     private static final String QUEUES = "{sqs: {queues: [{name: q%1$s}]}, mns: {queues: [{name: q%1$s}]}}";
@@ -287,6 +287,7 @@ class FileEditsIT extends RestartFixture {
     @Test
     void aMovedTriggerOrSubscriptionLeavesItsOldQueue() {
         String file = """
+                name: shop
                 sqs: {queues: [{name: a}, {name: b}, {name: c}, {name: d}]}
                 sns: {topics: [{name: t, subscriptions: [{queue: %1$s}]}]}
                 lambda: {functions: [{name: f, triggers: [{queue: %2$s}]}]}
@@ -314,7 +315,7 @@ class FileEditsIT extends RestartFixture {
     @Test
     void aTriggerMovesToARenamedFunction() {
         sqs.createQueue(queue -> queue.queueName("q"));
-        String file = "lambda: {functions: [{name: %s, triggers: [{queue: q}]}]}";
+        String file = "name: shop\nlambda: {functions: [{name: %s, triggers: [{queue: q}]}]}";
         start(file.formatted("old"));
         assertThat(start(file.formatted("new"))).contains("Removed trigger from q to old");
     }
@@ -395,11 +396,11 @@ class FileEditsIT extends RestartFixture {
                     Type: AWS::Serverless::Function
                     Properties: {FunctionName: f, Events: {E: {Type: SQS, Properties: {Queue: !GetAtt %2$s.Arn}}}}
                 """;
-        start(template.formatted(", DelaySeconds: 5", "A"));
+        startWith("shop=" + file("t.yaml", template.formatted(", DelaySeconds: 5", "A")));
         sqs.setQueueAttributes(queue ->
                 queue.queueUrl(url("a")).attributes(Map.of(QueueAttributeName.MESSAGE_RETENTION_PERIOD, "3600")));
 
-        assertThat(start(template.formatted("", "B"))).contains("2 created, 1 changed", "2 removed");
+        assertThat(startWith("shop=" + file("moved.yaml", template.formatted("", "B")))).contains("2 created, 1 changed", "2 removed");
 
         assertThat(state()).contains("Period: 3600", "queue: b").doesNotContain("DelaySeconds", "queue: a");
     }

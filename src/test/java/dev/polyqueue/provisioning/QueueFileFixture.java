@@ -10,6 +10,7 @@ import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ import org.springframework.context.ApplicationContextException;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads queue files as the server does when it starts, but without starting one. */
 final class QueueFileFixture {
@@ -94,6 +96,17 @@ final class QueueFileFixture {
         } catch (ApplicationContextException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
+    }
+
+    /** What a server's Server screen says about its queue files. */
+    static List<String> problems(String url) {
+        return JsonMapper.shared()
+                .readTree(Http.get(url + "/_polyqueue/server").body())
+                .get("problems")
+                .valueStream()
+                .filter(problem -> problem.get("about").asString().equals("queueFiles"))
+                .map(problem -> problem.get("text").asString())
+                .toList();
     }
 
     /** Writes a file into a folder. */

@@ -6,8 +6,10 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,13 @@ abstract class RestartFixture {
         emptyServer();
     }
 
+    /** Leaves no problems on the Server screen for other tests. */
+    @AfterEach
+    void end() {
+        forgetRecords();
+        start("{}");
+    }
+
     void emptyServer() {
         Http.send(Http.request(server.url() + "/_polyqueue/accounts/default")
                 .header("Content-Type", "application/json")
@@ -65,6 +74,11 @@ abstract class RestartFixture {
         int before = output.length();
         QueueFileFixture.restart(server, Stream.of(files).map(Object::toString).collect(Collectors.joining(",")));
         return output.toString().substring(before);
+    }
+
+    /** What the Server screen says about the queue files. */
+    List<String> problems() {
+        return QueueFileFixture.problems(server.url());
     }
 
     /** Everything in the default accounts, as a queue file. */

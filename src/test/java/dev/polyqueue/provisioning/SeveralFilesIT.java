@@ -146,30 +146,32 @@ class SeveralFilesIT extends RestartFixture {
                 Outputs: {Arn: {Value: !Ref T, Export: {Name: news}}}
                 """;
         Path extra = file("extra.yaml", topic.formatted("t"));
-        startWith(main, "optional:" + extra);
+        startWith("main=" + main, "optional:" + extra);
         Files.delete(extra);
 
         for (int round = 0; round < 2; round++) {
-            assertThat(startWith(main, "optional:" + extra))
+            assertThat(startWith("main=" + main, "optional:" + extra))
                     .contains(main + " declares other things while " + extra + " is missing")
                     .doesNotContain("Removed");
         }
 
-        assertThat(startWith(main, "optional:" + file("extra.yaml", topic.formatted("t"))))
+        assertThat(startWith("main=" + main, "optional:" + file("extra.yaml", topic.formatted("t"))))
                 .contains("0 created", "(sqs) to imported-news, which is no longer declared", "1 removed");
-        assertThat(startWith(main, "optional:" + file("extra.yaml", topic.formatted("renamed"))))
+        assertThat(startWith("main=" + main, "optional:" + file("extra.yaml", topic.formatted("renamed"))))
                 .contains("(sqs) to t, which is no longer declared");
     }
 
     @Test
-    void aRenamedFileKeepsItsRecord() throws IOException {
-        start(WITH);
+    void aMovedFileKeepsItsRecordOnlyIfItHasAName() throws IOException {
+        start("name: shop\n" + WITH);
         setDelay(7);
-
         startWith(Files.move(folder.resolve("q.yaml"), folder.resolve("new.yaml")));
         assertThat(state()).contains("DelaySeconds: 7");
 
         startWith(file("new.yaml", WITHOUT));
+        assertThat(state()).contains(OPTIONAL_PARTS);
+
+        startWith(file("third.yaml", "name: shop\n" + WITHOUT));
         assertThat(state()).doesNotContain(OPTIONAL_PARTS);
     }
 
@@ -234,15 +236,18 @@ class SeveralFilesIT extends RestartFixture {
     }
 
     @Test
-    void onlyTheLatestOtherFilesAreRemembered() {
+    void onlyNamedFilesAndTheLatestOthersAreRemembered() {
         server.database().jdbc().update("""
-                INSERT INTO applied_file
+                INSERT INTO applied_file (id, path, content, applied_at)
                 SELECT gen_random_uuid(), n, '{"declarations":{},"announced":[],"versions":[]}', n
                 FROM generate_series(1, 150) AS n
                 """);
+        server.database().jdbc().update("UPDATE applied_file SET name = 'oldest' WHERE applied_at = 1");
+
         start(WITH);
-        assertThat(records()).isEqualTo(101);
-        assertThat(server.database().jdbc().queryForObject("SELECT min(applied_at) FROM applied_file", Long.class))
+
+        assertThat(records()).isEqualTo(102);
+        assertThat(server.database().jdbc().queryForObject("SELECT min(applied_at) FROM applied_file WHERE name IS NULL", Long.class))
                 .isEqualTo(51);
     }
 }

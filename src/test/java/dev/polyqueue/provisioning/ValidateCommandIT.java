@@ -86,6 +86,43 @@ class ValidateCommandIT {
     }
 
     @Test
+    void whatWouldStopAStartOnAnEmptyDatabaseFailsOrGetsAWarning() throws Exception {
+        Path queues = file("q.yaml", """
+                sqs:
+                  queues:
+                    - {name: a, deadLetterQueue: {name: a-daed, maxReceiveCount: 1}, copyTo: copies}
+                    - {name: a-dead}
+                lambda: {functions: [{name: f, endpoint: "", Timeout: 31, triggers: [{queue: a}, {queue: jobs}]}]}
+                sns: {topics: [{name: t, subscriptions: [{function: g}]}]}
+                mns:
+                  queues: [{name: q, DlqPolicy: {DeadLetterTargetQueue: failed, MaxReceiveCount: 1}}]
+                  topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://localhost:9", DlqPolicy: {DeadLetterTargetQueue: lost}}]}]
+                """);
+
+        assertThat(validate(1, queues))
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith("\"a-daed\", so it must already exist; did you mean \"a-dead\"?"),
+                        line -> assertThat(line).endsWith("queue \"copies\", so it must already exist"),
+                        line -> assertThat(line).endsWith("queue \"jobs\", so it must already exist"),
+                        line -> assertThat(line).endsWith("function \"g\", so it must already exist"),
+                        line -> assertThat(line).endsWith("queue \"failed\", so it must already exist"),
+                        line -> assertThat(line).endsWith("queue \"lost\", so it must already exist"),
+                        line -> assertThat(line).startsWith("1 error in "),
+                        line -> assertThat(line).contains("Raise the VisibilityTimeout of a"));
+    }
+
+    @Test
+    void aKeysFileIsCheckedWithoutShowingItsSecrets() throws Exception {
+        Path valid = file("keys.yaml", "sqs: [{id: A, secret: hunter2}]\nmns: open");
+        Path invalid = file("wrong.yaml", "sqs: [{id: A, secret: [hunter2]}]");
+
+        assertThat(validate(0, valid, file("q.yaml", "name: open\nsqs: {queues: [{name: a}]}"))).singleElement().asString().startsWith("No errors");
+        assertThat(String.join("\n", validate(1, "--polyqueue.keys-file=" + invalid)))
+                .contains("error", invalid + ":1:23: secret must be")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void aMissingFileDoesNotPass() throws Exception {
         Path none = folder.resolve("none.yaml");
         assertThat(validate(1, none, none + ",b.yaml", "optional:" + none, folder))

@@ -8,11 +8,18 @@ import org.springframework.mock.web.MockHttpServletRequest;
 
 class AdminRoutesTest {
 
-    /** Only operators may send a change, and a read-only console and the audit log depend on it too. */
+    /** Roles, a read-only console, the audit log and the guard against other sites depend on it. */
     @ParameterizedTest
     @CsvSource({"GET, false", "HEAD, false", "POST, true", "PUT, true", "PATCH, true", "DELETE, true", "get, true"})
     void everyMethodButTheSafeOnesIsAChange(String method, boolean isChange) {
         assertThat(AdminRoutes.CHANGES.matches(new MockHttpServletRequest(method, "/_polyqueue/accounts/1")))
                 .isEqualTo(isChange);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST, plan, false", "PUT, plan, true", "POST, apply, true", "POST, plan/x, true", "GET, apply, false"})
+    void everyChangeButAPlanIsAWrite(String method, String path, boolean isWrite) {
+        assertThat(AdminRoutes.WRITES.matches(new MockHttpServletRequest(method, "/_polyqueue/queue-file/" + path)))
+                .isEqualTo(isWrite);
     }
 }

@@ -152,6 +152,7 @@ class EveryRouteIT {
         return guarded.stream()
                 .filter(route ->
                         route.api() != null || !route.request().method().equals("GET"))
+                .filter(route -> !route.request().target().equals("/_polyqueue/queue-file/plan"))
                 .filter(route -> !route.request().body().contains("GetCallerIdentity"))
                 .toList();
     }

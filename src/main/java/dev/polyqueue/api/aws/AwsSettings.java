@@ -75,8 +75,13 @@ public record AwsSettings(
 
     /** The template parameters by name. A value ends with its closing quote, or else where the next pair begins. */
     public Map<String, String> templateParameterValues() {
+        return parseTemplateParameters(templateParameters);
+    }
+
+    /** Reads text such as {@code Stage=test Retries=3}. */
+    public static Map<String, String> parseTemplateParameters(String text) {
         return java.util.regex.Pattern.compile("(?s)" + PARAMETER + "(\\\\?\"[^\"]*\"|.*?)(?=\\s+" + PARAMETER + "|$)")
-                .matcher(templateParameters.strip())
+                .matcher(text.strip())
                 .results()
                 .map(pair -> pair.group().split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, last) -> last));

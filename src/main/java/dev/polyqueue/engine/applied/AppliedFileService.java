@@ -5,7 +5,10 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -33,14 +36,16 @@ public class AppliedFileService {
      *
      * @throws StoreUnavailableException if this server's turn does not come
      */
-    public void exclusively(Runnable work) {
+    public <T> T exclusively(Supplier<T> work) {
         Deadline deadline = Deadline.after(MAX_WAIT);
-        while (!lock.tryWithLock(MAX_TURN, work)) {
+        List<T> result = new ArrayList<>();
+        while (!lock.tryWithLock(MAX_TURN, () -> result.add(work.get()))) {
             if (deadline.hasPassed()) {
                 throw StoreUnavailableException.timedOut();
             }
             Deadline.after(POLL_INTERVAL).await();
         }
+        return result.getFirst();
     }
 
     /** All records, with the most recently applied file first. */
@@ -49,7 +54,13 @@ public class AppliedFileService {
         return repository.all();
     }
 
-    /** Stores the records of a server's files, and forgets the oldest others if there are too many. */
+    /** The names of the files that have one. */
+    @Transactional(readOnly = true)
+    public Set<String> names() {
+        return repository.names();
+    }
+
+    /** Stores some records, and forgets the oldest unnamed others if there are too many. */
     @Transactional
     public void save(List<AppliedFile> files) {
         long now = clocks.service().now();

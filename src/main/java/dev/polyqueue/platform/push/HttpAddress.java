@@ -60,6 +60,13 @@ public record HttpAddress(URI url, String host, int port) {
         return PASSWORD.matcher(address).replaceFirst("$1****@");
     }
 
+    /** Of a URL, only the scheme, host and port, because even a path can be a secret. Other addresses stay whole. */
+    public static String withoutSecrets(String address) {
+        return of(address)
+                .map(url -> url.origin() + (url.target().length() > 1 ? "/****" : ""))
+                .orElseGet(() -> withoutPassword(address));
+    }
+
     /** Whether the address has {@code user:password@} before the host. */
     public boolean hasUserInfo() {
         return url.getRawAuthority().contains("@");

@@ -24,6 +24,9 @@ public final class ForeignVariables {
             "POLYQUEUE_TIMEOUT",
             "POLYQUEUE_RESET_TIMEOUT");
 
+    /** The commands' login. A server is told of these, because whoever sets them there may expect them to secure it. */
+    private static final Set<String> LOGIN = Set.of("POLYQUEUE_USER", "POLYQUEUE_PASSWORD", "POLYQUEUE_PASSWORD_FILE");
+
     /** Matches the variables that Kubernetes and Docker links set for a service whose name begins with polyqueue. */
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "POLYQUEUE_((.+_)?(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))(_.+)?|(\\d+_)?(NAME|ENV_.+))");
@@ -34,9 +37,19 @@ public final class ForeignVariables {
 
     /** Removes these variables from the Spring environment. Call this before logging is set up. */
     public static void hide(ConfigurableEnvironment environment) {
+        hide(environment, Set.of());
+    }
+
+    /** Like {@link #hide}, for a command, which shares its shell with those that log in to a server. */
+    public static void hideFromCommand(ConfigurableEnvironment environment) {
+        hide(environment, LOGIN);
+    }
+
+    private static void hide(ConfigurableEnvironment environment, Set<String> more) {
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
         if (environment.getPropertySources().get(name) instanceof SystemEnvironmentPropertySource all) {
             Map<String, Object> own = new HashMap<>(all.getSource());
+            own.keySet().removeAll(more);
             own.entrySet().removeIf(variable -> isForeign(variable.getKey(), String.valueOf(variable.getValue())));
             environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, own));
         }

@@ -29,7 +29,8 @@ public final class Usage {
               --polyqueue.ephemeral=true      The same, on a free port, until stdin closes
 
             Commands, each with its own --help:
-              validate <file>...  Check queue files and templates, without a database
+              validate <file>...  Check queue files, templates and keys, without a database
+              plan, apply <file>  Show or make a file's changes on a running server
               backup <file>       Save all queues and messages, even while the server runs
               restore <file>      Load a backup into an empty database or data directory
               lease               Reserve a test server and print its URL until stdin closes

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,10 +35,23 @@ public final class Problems {
     /** Has room for one more than is listed, which shows where the list was cut off. */
     private final NavigableSet<Problem> found = new TreeSet<>();
 
+    private final Predicate<Location> ignored;
     private int count;
+
+    public Problems() {
+        this(location -> false);
+    }
+
+    /** @param ignored tells where a problem does not matter */
+    public Problems(Predicate<Location> ignored) {
+        this.ignored = ignored;
+    }
 
     /** @param text what is wrong and how to fix it, without a full stop */
     public void add(Location location, String text) {
+        if (ignored.test(location)) {
+            return;
+        }
         found.add(new Problem(location, shorten(Lookalikes.showSpaces(shorten(text)))));
         if (found.size() > MAX_LISTED + 1) {
             found.pollLast();

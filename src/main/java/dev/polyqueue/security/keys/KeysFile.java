@@ -23,6 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
 
 /**
  * Loads the keys file, which lists API keys and users. It is read before anything starts, so that mistakes are reported
@@ -60,6 +61,30 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         context.registerBean(UserDirectory.class, () -> users);
         apis.forEach(keys -> context.registerBean(keys.format().section() + "Keys", KeyRing.class, () -> keys));
         context.registerBean(KeysFile.class, () -> this);
+    }
+
+    /**
+     * Checks a file as a start would.
+     *
+     * @throws InvalidSettingException with all mistakes, one per line
+     */
+    public void check(String file, Environment environment) {
+        apis.forEach(keys -> keys.readSettings(environment, true));
+        applyOrThrow(parse(file));
+    }
+
+    /** Whether a file has a keys file's form, which no queue file has: its sections are lists, or {@code open}. */
+    public static boolean isOne(String file) {
+        try {
+            Value content = new YamlFile(file, new Problems(), true).read(TextFile.read(Path.of(file)));
+            return Value.members(content).entrySet().stream()
+                    .anyMatch(section -> section.getKey().equals(UserDirectory.SECTION)
+                            || (Value.text(section.getValue()).equals(KeyRing.OPEN) && !section.getKey().equals("name"))
+                            || (section.getValue() instanceof Value.Items keys
+                                    && keys.values().stream().anyMatch(key -> key.at("id") != null)));
+        } catch (IOException | InvalidPathException noText) {
+            return false;
+        }
     }
 
     /** The keys of all APIs. */
@@ -100,7 +125,12 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
 
     /** @throws InvalidSettingException if there are mistakes, after applying what it can */
     private void load(Parsed parsed) {
-        String file = parsed.file();
+        applyOrThrow(parsed);
+        log.info("Read {}. {}", parsed.file(), summary());
+        logClosedApis(parsed.file());
+    }
+
+    private void applyOrThrow(Parsed parsed) {
         Problems problems = parsed.problems();
         if (problems.count() == 0) {
             apply(parsed.content(), parsed.path(), problems);
@@ -108,9 +138,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
             apis.forEach(keys -> keys.applyRemovals(parsed.yaml()));
             users.applyRemovals(parsed.yaml());
         }
-        problems.throwIfAny(SETTING, file);
-        log.info("Read {}. {}", file, summary());
-        logClosedApis(file);
+        problems.throwIfAny(SETTING, parsed.file());
     }
 
     private void apply(Value content, Path path, Problems problems) {

@@ -19,6 +19,7 @@ import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
+import dev.polyqueue.command.CommandRun;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
@@ -38,6 +39,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -239,7 +241,7 @@ class QueueFileExportIT {
 
     @Slow
     @Test
-    void aViewerCanExportFromAHostedServerWithoutTheTestTools() {
+    void aReadOnlyServerWithoutTheTestToolsExportsAndPlansButDoesNotApply(@TempDir Path folder) throws IOException {
         try (TestServer hosted = TestServer.start(
                 TestUsers.keysFile("sqs: open"), "polyqueue.test-tools=false", "polyqueue.console=read-only")) {
             ConsoleClient console = new ConsoleClient(hosted);
@@ -254,6 +256,11 @@ class QueueFileExportIT {
                                     Map.of("Authorization", TestUsers.basic(TestUsers.VIEWER)))
                             .body())
                     .isEqualTo("sqs:\n  queues:\n    - name: orders\n      region: eu-central-1\n");
+
+            Path file = Files.writeString(folder.resolve("q.yaml"), "sqs: {queues: [{name: new}]}");
+            Map<String, String> login = Map.of("POLYQUEUE_URL", hosted.url(), "POLYQUEUE_PASSWORD", TestUsers.PASSWORD);
+            assertThat(CommandRun.of(login, null, "apply", file, "-y", "--user", TestUsers.OPERATOR).expect(1))
+                    .contains("1 to create", "are read-only");
         }
     }
 

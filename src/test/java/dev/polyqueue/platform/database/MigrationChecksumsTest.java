@@ -23,7 +23,8 @@ class MigrationChecksumsTest {
             Map.entry("V2__unify_formats.sql", "9fde9ba3"),
             Map.entry("V3__applied_file.sql", "cfbed448"),
             Map.entry("V4__definition_limit.sql", "3ecac0bc"),
-            Map.entry("V5__receive_identity.sql", "39f928b8"));
+            Map.entry("V5__receive_identity.sql", "39f928b8"),
+            Map.entry("V6__named_files.sql", "db8004db"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

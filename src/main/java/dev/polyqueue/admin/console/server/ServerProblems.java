@@ -14,7 +14,7 @@ final class ServerProblems {
     /**
      * A condition that needs attention.
      *
-     * @param about the response field that shows the problem
+     * @param about the response field that shows the problem, or {@code queueFiles} for what the start has left undone
      * @param text the cause, the consequence and the remedy
      */
     record ServerProblem(String about, String text) {}

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console.server;
 
+import dev.polyqueue.admin.console.server.ServerProblems.ServerProblem;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.platform.database.DatabaseStatistics;
@@ -9,11 +10,13 @@ import dev.polyqueue.platform.database.DatabaseStatistics.Version;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import dev.polyqueue.platform.settings.Build;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.provisioning.ServerFiles;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.stereotype.Service;
@@ -32,6 +35,7 @@ class ServerStatusService {
     private final DatabaseStatistics database;
     private final DatabaseStatus status;
     private final Clock clock;
+    private final ServerFiles files;
 
     ServerStatusService(
             ApplicationContext context,
@@ -39,13 +43,15 @@ class ServerStatusService {
             MeterRegistry meters,
             DatabaseStatistics database,
             DatabaseStatus status,
-            Clock clock) {
+            Clock clock,
+ ServerFiles files) {
         this.startedAt = context.getStartupDate();
         this.receivers = receivers;
         this.meters = meters;
         this.database = database;
         this.status = status;
         this.clock = clock;
+        this.files = files;
     }
 
     ServerView status() {
@@ -59,13 +65,17 @@ class ServerStatusService {
         List<ServerInstance> servers = database.servers().stream()
                 .map(server -> new ServerInstance(server.address(), Instant.ofEpochMilli(server.since())))
                 .toList();
+        List<ServerProblem> problems = Stream.concat(
+                        ServerProblems.of(status.explanation(), executors, oldest, database.xminHolders(), tables, now).stream(),
+                        files.problems().stream().map(text -> new ServerProblem("queueFiles", text)))
+                .toList();
         return new ServerView(
                 build.version(),
                 build.commit(),
                 build.schemaVersion().getVersion(),
                 Instant.ofEpochMilli(now),
                 Instant.ofEpochMilli(startedAt),
-                ServerProblems.of(status.explanation(), executors, oldest, database.xminHolders(), tables, now),
+                problems,
                 servers.isEmpty() ? List.of(new ServerInstance(null, Instant.ofEpochMilli(startedAt))) : servers,
                 receivers.waiting(),
                 executors,

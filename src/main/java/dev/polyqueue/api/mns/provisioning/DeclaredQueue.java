@@ -16,6 +16,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -26,11 +27,14 @@ import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileEntry;
+import dev.polyqueue.provisioning.Losses;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -174,21 +178,33 @@ record DeclaredQueue(
     void apply(EngineServices engine, Reconciler reconciler) {
         QueueService queues = engine.queues();
         QueueType newType = Objects.requireNonNullElse(type, QueueType.NORMAL);
-        Queue queue = reconciler.reconcile(
+        Optional<Queue> applied = reconciler.reconcile(
                 this,
                 () -> queues.find(key),
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
                 (present, edits) -> Change.of(
                         present.definition(),
                         changesFor(edits.keepingMessages(RETENTION, present, definition(), engine)),
-                        change -> queues.change(key, change)),
+                        DeclaredQueue::valueOf,
+                        change -> queues.change(key, change))
+                        .losing(RETENTION, () -> Losses.ofRetention(present, definition(), engine)),
                 MnsErrors::unavailable);
-        if (type != null && type != QueueType.of(queue)) {
-            reconciler.warnOfDifference(
-                    location,
-                    this,
-                    "QueueType is " + QueueType.of(queue).text() + " and cannot be changed to " + type.text()
-                            + "; delete the queue and restart the server to recreate it");
-        }
+        applied.map(QueueType::of)
+                .filter(actual -> type != null && type != actual)
+                .ifPresent(actual -> reconciler.reportImpossible(
+                        location,
+                        this,
+                        "QueueType is " + actual.text() + " and cannot be changed to " + newType.text()
+                                + "; delete the queue and apply the file again to recreate it"));
+    }
+
+    private static @Nullable Object valueOf(QueueDefinition queue, String key) {
+        Redrive redrive = queue.settings().redrive();
+        return switch (key) {
+            case TAGS -> queue.tags();
+            case DlqPolicy.NAME ->
+                redrive == null ? null : new DlqPolicy(true, redrive.deadLetterQueue(), redrive.maxReceiveCount());
+            default -> FileEntry.component(QueueAttributes.of(queue), key);
+        };
     }
 }

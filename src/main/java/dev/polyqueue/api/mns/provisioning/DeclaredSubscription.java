@@ -16,6 +16,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -25,6 +26,7 @@ import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import dev.polyqueue.provisioning.SubscriptionReconciler;
@@ -56,7 +58,7 @@ record DeclaredSubscription(
 
     static final SubscriptionReconciler RECONCILER = new SubscriptionReconciler(
             Provider.ALIBABA,
-            "mns-topic",
+            DeclarationId.MNS_TOPIC,
             Subscription::name,
             (topic, subscription) -> title(topic, subscription.name()),
             MnsErrors::noTopic);
@@ -64,7 +66,7 @@ record DeclaredSubscription(
     static final String ENDPOINT = "Endpoint";
     static final String FORMAT = "NotifyContentFormat";
     private static final String POLICY = SubscriptionDlqPolicy.KEY;
-    private static final String CREATE_AGAIN = "; delete the subscription and restart the server to recreate it";
+    private static final String CREATE_AGAIN = "; delete the subscription and apply the file again to recreate it";
     private static final List<String> KEYS = Stream.of(
                     List.of(SectionReader.NAME), XmlBinder.elementNames(SubscribeRequest.class), List.of(POLICY))
             .flatMap(List::stream)
@@ -206,7 +208,10 @@ record DeclaredSubscription(
 
     @Override
     public List<Difference> differences(Subscription existing, TopicDefinition definition, Edits edits) {
-        return Change.differences(existing.definition(), changesFor(edits));
+        return Change.differences(existing.definition(), changesFor(edits), (changed, key) -> {
+            Subscription shown = new Subscription(0, name(), existing.endpoint(), existing.format(), changed, 0, 0);
+            return key.equals(POLICY) ? changed.deadLetterQueue() : FileEntry.component(SubscribeRequest.of(shown), key);
+        });
     }
 
     private Map<String, UnaryOperator<Subscription.Definition>> changesFor(Edits edits) {
@@ -219,16 +224,16 @@ record DeclaredSubscription(
                 : DeclaredValues.only(key, DEFAULTS)::applyTo;
     }
 
-    /** Warns if the endpoint or format differs, which cannot be changed. */
-    void warnOfUnchangeable(Subscription present, Reconciler reconciler) {
+    /** Reports if the endpoint or format differs, which cannot be changed. */
+    void reportUnchangeable(Subscription present, Reconciler reconciler) {
         if (!isSame(present.endpoint(), draft.endpoint())) {
-            String change = present.endpoint().address() + " and cannot be changed to "
-                    + draft.endpoint().address();
-            reconciler.warnOfDifference(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
+            String change = HttpAddress.withoutSecrets(present.endpoint().address()) + " and cannot be changed to "
+ + HttpAddress.withoutSecrets(draft.endpoint().address());
+            reconciler.reportImpossible(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
         }
         if (changesByKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();
-            reconciler.warnOfDifference(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
+            reconciler.reportImpossible(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
         }
     }
 

@@ -10,7 +10,6 @@ import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
@@ -23,6 +22,7 @@ import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
@@ -108,18 +108,22 @@ record DeclaredTopic(
     }
 
     void apply(TopicService topics, Reconciler reconciler) {
-        Topic topic = reconciler.reconcile(
+        reconciler.reconcile(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition()),
-                (present, edits) ->
-                        Change.of(present.definition(), changesFor(edits), change -> topics.change(key, change)),
+                (present, edits) -> Change.of(
+                        present.definition(), changesFor(edits), DeclaredTopic::valueOf, change -> topics.change(key, change)),
                 MnsErrors::unavailable);
-        Map<String, Subscription> applied = DeclaredSubscription.RECONCILER.byName(
-                DeclaredSubscription.RECONCILER.apply(topics, topic, subscriptions, reconciler));
+        Map<String, Subscription> applied =
+                DeclaredSubscription.RECONCILER.apply(topics, key, this::definition, subscriptions, reconciler);
         for (DeclaredSubscription declared : subscriptions) {
             Stream.ofNullable(applied.get(declared.name()))
-                    .forEach(present -> declared.warnOfUnchangeable(present, reconciler));
+                    .forEach(present -> declared.reportUnchangeable(present, reconciler));
         }
+    }
+
+    private static @Nullable Object valueOf(TopicDefinition topic, String key) {
+        return key.equals(TAGS) ? topic.tags() : FileEntry.component(TopicAttributes.of(topic), key);
     }
 }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
@@ -18,7 +19,8 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
-import dev.polyqueue.provisioning.FileChanges;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
@@ -98,6 +101,11 @@ public final class MnsSection implements ApiSection {
         DeclaredSubscription.RECONCILER.removeDropped(engine.topics(), reconciler);
     }
 
+    @Override
+    public Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
+        return DeclaredSubscription.RECONCILER.titleFinder(engine.topics());
+    }
+
     /** The declared queues and topics. */
     private record MnsDeclarations(Map<QueueKey, DeclaredQueue> queues, Map<TopicKey, DeclaredTopic> topics)
             implements Declarations {
@@ -123,35 +131,30 @@ public final class MnsSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, FileChanges changes, Problems problems) {
-            for (DeclaredQueue queue : queues.values()) {
-                queue.checkPolicy(
-                        key -> queues.containsKey(key)
-                                || engine.queues().find(key).isPresent(),
-                        problems);
-            }
+        public void check(FileCheck check) {
+            Problems problems = check.problems();
+            Function<Location, Predicate<QueueKey>> exists = location ->
+                    key -> queues.containsKey(key) || check.queue(key).isPresent() || check.assumes(location, key);
+            queues.values().forEach(queue -> queue.checkPolicy(exists.apply(queue.policyLocation()), problems));
             checkSizes(
-                    key -> engine.queues().find(key).map(queue -> edited(queue, changes)),
-                    key -> engine.topics().find(key).map(topic -> edited(topic, changes)),
+                    key -> check.queue(key).map(queue -> edited(queue, check)),
+                    key -> check.topic(key).map(topic -> edited(topic, check)),
                     problems);
             topics.values().stream()
                     .flatMap(topic -> topic.subscriptions().stream())
-                    .forEach(subscription -> subscription.checkDeadLetterQueue(
-                            key -> queues.containsKey(key)
-                                    || engine.queues().find(key).isPresent(),
-                            problems));
+                    .forEach(each -> each.checkDeadLetterQueue(exists.apply(each.policyLocation()), problems));
         }
 
-        private QueueDefinition edited(Queue present, FileChanges changes) {
+        private QueueDefinition edited(Queue present, FileCheck check) {
             DeclaredQueue queue = queues.get(present.key());
             return queue == null
                     ? present.definition()
-                    : Change.applyAll(queue.changesFor(changes.editsOf(queue)), present.definition());
+                    : Change.applyAll(queue.changesFor(check.editsOf(queue)), present.definition());
         }
 
-        private TopicDefinition edited(Topic present, FileChanges changes) {
+        private TopicDefinition edited(Topic present, FileCheck check) {
             DeclaredTopic topic = Objects.requireNonNull(topics.get(present.key()));
-            return Change.applyAll(topic.changesFor(changes.editsOf(topic)), present.definition());
+            return Change.applyAll(topic.changesFor(check.editsOf(topic)), present.definition());
         }
 
         /**

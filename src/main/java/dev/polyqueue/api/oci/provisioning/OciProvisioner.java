@@ -13,6 +13,7 @@ import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.api.oci.resource.OciResourceService;
 import dev.polyqueue.api.oci.resource.Precondition;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.Work;
@@ -102,6 +103,10 @@ class OciProvisioner {
                         + " earlier declaration and delete the stored queue first, or choose another displayName");
             }
             revise(declared, existing, edits, accept(existing.account(), OperationType.UPDATE_QUEUE));
+            if (existing.supportsConsumerGroups()) {
+                List<OciConsumerGroup> groups = directory.consumerGroups(existing);
+                declared.consumerGroups().forEach(group -> named(group, groups).ifPresent(OciProvisioner::checkNotPrimary));
+            }
         });
     }
 
@@ -111,22 +116,24 @@ class OciProvisioner {
      * @throws OciException if the queue or one of its consumer groups cannot be created or changed
      */
     void apply(String account, Finder finder, DeclaredQueue declared, Reconciler reconciler) {
-        OciQueue queue = reconciler.reconcile(
+        Optional<OciQueue> applied = reconciler.reconcile(
                 declared,
                 () -> finder.find(declared),
                 () -> transactions.call(() -> create(account, declared)),
                 (existing, edits) -> change(declared, existing, edits),
                 OciErrors::unavailable);
-        warnOfUnchangeable(declared, queue, reconciler);
-        if (!queue.supportsConsumerGroups()) {
-            return; // if the file declares any, somebody has removed the capability, which is logged as a difference
+        applied.ifPresent(queue -> reportUnchangeable(declared, queue, reconciler));
+        boolean editsCapabilities = reconciler.changes().editsOf(declared).touches(ResourceAttributes.CAPABILITIES);
+        if (applied.filter(OciQueue::supportsConsumerGroups).isPresent()) {
+            comparePrimary(declared, applied.orElseThrow(), editsCapabilities, reconciler);
+        } else if (!reconciler.isPlan() || (applied.isPresent() && !editsCapabilities)) {
+            return; // if the file declares any groups, somebody has removed the capability, which is reported
         }
-        comparePrimary(declared, new OciConsumerGroup(queue, queue.engineQueue().primary()), reconciler);
         for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
             reconciler.reconcile(
                     consumerGroup,
-                    () -> find(consumerGroup, queue),
-                    () -> transactions.call(() -> create(consumerGroup, queue)),
+                    () -> applied.flatMap(queue -> find(consumerGroup, queue)),
+                    () -> transactions.call(() -> create(consumerGroup, applied.orElseThrow())),
                     (existing, edits) -> change(consumerGroup, existing, edits),
                     OciErrors::unavailable);
         }
@@ -139,7 +146,8 @@ class OciProvisioner {
     }
 
     /** As in UpdateQueue, a capability's settings apply to the primary consumer group only when it is added. */
-    private static void comparePrimary(DeclaredQueue declared, OciConsumerGroup primary, Reconciler reconciler) {
+    private static void comparePrimary(DeclaredQueue declared, OciQueue queue, boolean isEdited, Reconciler reconciler) {
+        OciConsumerGroup primary = new OciConsumerGroup(queue, queue.engineQueue().primary());
         Capabilities wanted = Capabilities.of(declared.details().capabilities());
         ConsumerGroupDefinition actual = primary.definition();
         String name = wanted.primaryDisplayName() == null ? null : wanted.primaryName();
@@ -152,12 +160,14 @@ class OciProvisioner {
                                 wanted.primaryDeliveryCount()))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
-        if (!ignored.isEmpty()) {
-            reconciler.warnOfDifference(
-                    declared.location(),
-                    declared,
-                    ignored
-                            + ". A file cannot change an existing primary group; use the console or UpdateConsumerGroup");
+        if (ignored.isEmpty()) {
+            return;
+        }
+        String how = ignored + ". A file cannot change an existing primary group; use the console or UpdateConsumerGroup";
+        if (isEdited) {
+            reconciler.reportImpossible(declared.location(), declared, how);
+        } else {
+            reconciler.reportChangedByHand(declared, how);
         }
     }
 
@@ -184,7 +194,7 @@ class OciProvisioner {
         checkNotDeleting(existing);
         long now = clocks.now(existing.account());
         return new Change<>(
-                Change.differences(existing.definition(), declared.changesFor(existing, edits, now)), () -> {
+                Change.differences(existing.definition(), declared.changesFor(existing, edits, now), QueueWriter::valueOf), () -> {
                     Work work = accept(existing.account(), OperationType.UPDATE_QUEUE);
                     return Optional.of(resources.change(
                             existing, work, Precondition.NONE, before -> revise(declared, before, edits, work)));
@@ -198,41 +208,38 @@ class OciProvisioner {
                 .withDefinition(Change.applyAll(declared.changesFor(before, edits, now), before.definition()));
     }
 
-    private static void warnOfUnchangeable(DeclaredQueue declared, OciQueue existing, Reconciler reconciler) {
+    private static void reportUnchangeable(DeclaredQueue declared, OciQueue existing, Reconciler reconciler) {
         CreateQueueDetails details = declared.details();
         int retention = (int) existing.settings().retention().toSeconds();
-        warnIfDiffers(declared, QueueReader.RETENTION, retention, details.retentionInSeconds(), reconciler);
-        warnIfDiffers(declared, QueueType.NAME, QueueType.ofQueue(existing), details.queueType(), reconciler);
+        reportIfDiffers(declared, QueueReader.RETENTION, retention, details.retentionInSeconds(), reconciler);
+        reportIfDiffers(declared, QueueType.NAME, QueueType.ofQueue(existing), details.queueType(), reconciler);
         FifoQueueConfig actual = FifoQueueConfig.of(existing);
         FifoQueueConfig wanted = details.fifoConfig();
         if (actual != null && wanted != null) {
             actual.byName()
                     .forEach((key, value) ->
-                            warnIfDiffers(declared, key, value, wanted.byName().get(key), reconciler));
+                            reportIfDiffers(declared, key, value, wanted.byName().get(key), reconciler));
         }
         if (!existing.compartment().equals(declared.details().compartmentId())) {
-            reconciler.warnOfDifference(
-                    declared.location(),
-                    declared,
-                    "the queue was moved to the compartment " + existing.compartment() + " and will stay there");
+            reconciler.reportChangedByHand(declared, "the queue was moved to the compartment " + existing.compartment() + " and will stay there");
         }
     }
 
-    private static void warnIfDiffers(
+    private static void reportIfDiffers(
             DeclaredQueue declared, String key, Object actual, @Nullable Object wanted, Reconciler reconciler) {
         if (wanted != null && !wanted.equals(actual)) {
-            reconciler.warnOfDifference(
+            reconciler.reportImpossible(
                     declared.location(key),
                     declared,
                     key + " is " + actual + " and cannot be changed to " + wanted
-                            + "; delete the queue and restart the server to recreate it");
+                            + "; delete the queue and apply the file again to recreate it");
         }
     }
 
     private void checkNotDeleting(OciQueue queue) {
         if (isDeleting(queue)) {
             throw OciErrors.incorrectState(
-                    queue.id() + " is being deleted; restart the server when the deletion is complete");
+                    queue.id() + " is being deleted; try again when the deletion is complete");
         }
     }
 
@@ -264,12 +271,16 @@ class OciProvisioner {
         return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));
     }
 
-    private Change<OciConsumerGroup> change(DeclaredConsumerGroup declared, OciConsumerGroup existing, Edits edits) {
+    private static void checkNotPrimary(OciConsumerGroup existing) {
         if (existing.isPrimary()) {
             throw OciErrors.conflict("The name " + existing.displayName()
                     + " is used by the primary consumer group; choose another name");
         }
-        return Change.of(existing.definition(), declared.changesFor(edits), change -> {
+    }
+
+    private Change<OciConsumerGroup> change(DeclaredConsumerGroup declared, OciConsumerGroup existing, Edits edits) {
+        checkNotPrimary(existing);
+        return Change.of(existing.definition(), declared.changesFor(edits), QueueWriter::valueOf, change -> {
             resources.change(
                     existing,
                     accept(existing.queue().account(), OperationType.UPDATE_CONSUMER_GROUP),

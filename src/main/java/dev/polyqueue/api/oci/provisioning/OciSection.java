@@ -15,7 +15,7 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
-import dev.polyqueue.provisioning.FileChanges;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import jakarta.validation.Validation;
@@ -105,13 +105,14 @@ public final class OciSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, FileChanges changes, Problems problems) {
-            OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            OciProvisioner.Finder finder = provisioner.finder(account);
-            queues.forEach(queue -> problems.check(
-                    queue.location(),
-                    OciException.class,
-                    () -> provisioner.check(finder, queue, changes.editsOf(queue))));
+        public void check(FileCheck check) {
+            check.service(OciProvisioner.class).ifPresent(provisioner -> {
+                OciProvisioner.Finder finder = provisioner.finder(account);
+                queues.forEach(queue -> check.problems().check(
+                        queue.location(),
+                        OciException.class,
+                        () -> provisioner.check(finder, queue, check.editsOf(queue))));
+            });
         }
 
         @Override

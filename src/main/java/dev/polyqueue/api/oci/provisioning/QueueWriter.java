@@ -12,6 +12,7 @@ import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes queues and consumer groups in the format that {@link QueueReader} reads.
@@ -32,6 +34,10 @@ import java.util.stream.Stream;
  */
 record QueueWriter(QueueService queues, long now) {
 
+    private static final String VISIBILITY = "visibilityInSeconds";
+    private static final String TIMEOUT = "timeoutInSeconds";
+    private static final String FILTER = "filter";
+    private static final String ENABLED = "isEnabled";
     private static final String DELIVERY_COUNT = "deadLetterQueueDeliveryCount";
     private static final String FREEFORM_TAGS = "freeformTags";
     private static final String DEFINED_TAGS = "definedTags";
@@ -79,11 +85,11 @@ record QueueWriter(QueueService queues, long now) {
                         settings.retention().toSeconds(),
                         defaults.retention().toSeconds())
                 .put(
-                        "visibilityInSeconds",
+                        VISIBILITY,
                         settings.visibilityTimeout().toSeconds(),
                         defaults.visibilityTimeout().toSeconds())
                 .put(
-                        "timeoutInSeconds",
+                        TIMEOUT,
                         settings.receiveWait().toSeconds(),
                         defaults.receiveWait().toSeconds())
                 .put(DELIVERY_COUNT, redrive == null ? 0 : redrive.maxReceiveCount(), 0)
@@ -99,6 +105,29 @@ record QueueWriter(QueueService queues, long now) {
                         queue.consumerGroups(now).stream()
                                 .filter(group -> !group.isPrimary() && remains(group.state(now)))
                                 .map(QueueWriter::write));
+    }
+
+    /** A queue's value for a key that a file can change. */
+    static @Nullable Object valueOf(QueueDefinition queue, String key) {
+        Redrive redrive = queue.settings().redrive();
+        return switch (key) {
+            case VISIBILITY -> queue.settings().visibilityTimeout().toSeconds();
+            case TIMEOUT -> queue.settings().receiveWait().toSeconds();
+            case DELIVERY_COUNT -> redrive == null ? 0 : redrive.maxReceiveCount();
+            case FREEFORM_TAGS -> queue.tags();
+            default -> queue.attributes().get(key);
+        };
+    }
+
+    /** A consumer group's value for a key that a file can change. */
+    static @Nullable Object valueOf(ConsumerGroupDefinition group, String key) {
+        return switch (key) {
+            case FILTER -> group.filter();
+            case ENABLED -> group.enabled();
+            case DELIVERY_COUNT -> group.maxReceiveCount();
+            case FREEFORM_TAGS -> group.tags();
+            default -> group.attributes().get(key);
+        };
     }
 
     /** The values that differ from the defaults. */
@@ -133,8 +162,8 @@ record QueueWriter(QueueService queues, long now) {
         ConsumerGroupDefinition definition = group.definition();
         return new FileEntry()
                 .put(ResourceAttributes.DISPLAY_NAME, group.displayName())
-                .put("filter", definition.filter())
-                .put("isEnabled", definition.enabled(), true)
+                .put(FILTER, definition.filter())
+                .put(ENABLED, definition.enabled(), true)
                 .put(DELIVERY_COUNT, definition.maxReceiveCount())
                 .put(FREEFORM_TAGS, definition.tags())
                 .put(DEFINED_TAGS, group.definedTags().namespaces());

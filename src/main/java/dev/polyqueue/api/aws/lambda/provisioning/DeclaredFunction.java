@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
 import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
@@ -11,12 +12,14 @@ import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A function that a queue file declares. */
 record DeclaredFunction(
@@ -30,7 +33,7 @@ record DeclaredFunction(
 
     @Override
     public DeclarationId id() {
-        return DeclarationId.of("function", key.account(), key.region(), key.name());
+        return DeclarationId.of(DeclarationId.FUNCTION, key.account(), key.region(), key.name());
     }
 
     @Override
@@ -80,7 +83,15 @@ record DeclaredFunction(
         return Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .distinct()
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .map(Difference::in)
+                .map(name -> Difference.between(name, shown(before.get(name)), shown(after.get(name))))
                 .toList();
+    }
+
+    private static @Nullable Object shown(@Nullable Object value) {
+        return switch (value) {
+            case String endpoint -> Endpoint.withoutSecrets(endpoint);
+            case Duration timeout -> timeout.toSeconds();
+            case null, default -> value;
+        };
     }
 }

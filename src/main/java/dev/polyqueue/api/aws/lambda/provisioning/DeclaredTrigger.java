@@ -19,6 +19,8 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileCheck;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.time.Duration;
@@ -26,8 +28,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event source mapping that a queue file declares.
@@ -46,7 +48,7 @@ record DeclaredTrigger(
         Map<String, String> tags)
         implements Declared {
 
-    private static final String KIND = "triggers-of";
+    private static final String KIND = DeclarationId.TRIGGERS;
 
     @Override
     public String title() {
@@ -73,15 +75,26 @@ record DeclaredTrigger(
     /** Deletes the mappings that the files once declared, and no longer do. */
     static void removeDropped(FunctionService functions, Reconciler reconciler) {
         for (DeclarationId id : reconciler.changes().dropped(KIND)) {
-            List<String> names = id.names();
-            QueueKey queue = new QueueKey(Provider.AWS, names.get(0), names.get(1), names.get(2));
-            String title = title(queue, names.get(3));
+            String title = title(queue(id), id.names().getLast());
             functions
-                    .findMapping(queue, names.get(3))
+                    .findMapping(queue(id), id.names().getLast())
                     .filter(mapping -> reconciler.mayRemove(id, title))
-                    .flatMap(mapping -> functions.deleteMapping(mapping.id()))
-                    .ifPresent(mapping -> reconciler.reportRemoved(title));
+                    .flatMap(mapping -> reconciler.isPlan() ? Optional.of(mapping) : functions.deleteMapping(mapping.id()))
+                    .ifPresent(mapping -> reconciler.reportRemoved(title, null));
         }
+    }
+
+    /** Empty unless the ID is that of an existing mapping. */
+    static Optional<String> titleIfExists(FunctionService functions, DeclarationId id) {
+        String function = id.names().getLast();
+        return id.isOf(KIND)
+                ? functions.findMapping(queue(id), function).map(mapping -> title(mapping.queue(), function))
+                : Optional.empty();
+    }
+
+    private static QueueKey queue(DeclarationId id) {
+        List<String> names = id.names();
+        return new QueueKey(Provider.AWS, names.get(0), names.get(1), names.get(2));
     }
 
     /**
@@ -97,20 +110,16 @@ record DeclaredTrigger(
         return MappingDefinitions.initial(FunctionArn.of(function));
     }
 
-    /** @throws AwsException if an existing mapping cannot be changed as declared */
-    void check(FunctionService functions, Edits edits) {
-        find(functions).ifPresent(present -> applyTo(present.definition(), edits));
-    }
-
     /**
-     * Checks that the queue suits the function. Only a new mapping needs it to exist, because a mapping outlives it.
+     * Checks that an existing mapping can be changed as declared, and that the queue suits the function. Only a new
+     * mapping needs the queue to exist, because a mapping outlives it.
      */
-    void checkQueue(
-            FunctionService functions,
-            FunctionDefinition target,
-            Function<QueueKey, Optional<Duration>> visibilityTimeouts,
-            Problems problems) {
-        Optional<Duration> timeout = visibilityTimeouts.apply(queue);
+    void check(FunctionDefinition target, FileCheck check) {
+        Problems problems = check.problems();
+        Optional<EventSourceMapping> existing = check.service(FunctionService.class).flatMap(this::find);
+        existing.ifPresent(present ->
+                problems.check(location, AwsException.class, () -> applyTo(present.definition(), check.editsOf(this))));
+        Optional<Duration> timeout = check.visibilityTimeout(queue);
         if (timeout.isPresent()) {
             try {
                 MappingDefinitions.checkTimeout(target.timeout(), timeout.get());
@@ -120,7 +129,7 @@ record DeclaredTrigger(
                         "%s. Raise the VisibilityTimeout of %s, or lower the Timeout of %s"
                                 .formatted(tooLong.getMessage(), queue.name(), function.name()));
             }
-        } else if (find(functions).isEmpty()) {
+        } else if (existing.isEmpty() && !check.assumes(queueLocation, queue)) {
             problems.add(
                     queueLocation,
                     "the queue " + queue.name() + " does not exist in this account and region; declare or create it");
@@ -133,9 +142,15 @@ record DeclaredTrigger(
                 () -> find(functions),
                 () -> functions.createMappingIfAbsent(queue, definition()),
                 (present, edits) -> new Change<>(
-                        Change.differences(present.definition(), changesFor(edits)),
+                        Change.differences(present.definition(), changesFor(edits), DeclaredTrigger::valueOf),
                         () -> functions.changeMapping(present.id(), before -> applyTo(before, edits))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
+    }
+
+    private static @Nullable Object valueOf(MappingDefinition definition, String key) {
+        return key.equals(TriggerReader.TAGS)
+                ? definition.tags()
+                : FileEntry.component(MappingDefinitions.members(definition), key);
     }
 
     private Optional<EventSourceMapping> find(FunctionService functions) {

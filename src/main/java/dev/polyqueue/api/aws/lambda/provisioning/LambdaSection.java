@@ -7,16 +7,15 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.Functions;
-import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
-import dev.polyqueue.provisioning.FileChanges;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +76,11 @@ public final class LambdaSection implements ApiSection {
         DeclaredTrigger.removeDropped(LambdaDeclarations.service(engine), reconciler);
     }
 
+    @Override
+    public Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
+        return id -> DeclaredTrigger.titleIfExists(LambdaDeclarations.service(engine), id);
+    }
+
     private record LambdaDeclarations(Map<FunctionKey, DeclaredFunction> functions) implements Declarations {
 
         @Override
@@ -86,26 +90,9 @@ public final class LambdaSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, FileChanges changes, Problems problems) {
-            FunctionService service = service(engine);
+        public void check(FileCheck check) {
             for (DeclaredFunction function : functions.values()) {
-                for (DeclaredTrigger trigger : function.triggers()) {
-                    problems.check(
-                            trigger.location(),
-                            AwsException.class,
-                            () -> trigger.check(service, changes.editsOf(trigger)));
-                }
-            }
-        }
-
-        @Override
-        public void checkQueues(
-                EngineServices engine, Function<QueueKey, Optional<Duration>> visibilityTimeouts, Problems problems) {
-            FunctionService service = service(engine);
-            for (DeclaredFunction function : functions.values()) {
-                for (DeclaredTrigger trigger : function.triggers()) {
-                    trigger.checkQueue(service, function.definition(), visibilityTimeouts, problems);
-                }
+                function.triggers().forEach(trigger -> trigger.check(function.definition(), check));
             }
         }
 

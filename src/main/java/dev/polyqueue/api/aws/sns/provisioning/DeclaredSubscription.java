@@ -16,17 +16,18 @@ import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.SubscriptionReconciler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +51,9 @@ record DeclaredSubscription(
 
     static final SubscriptionReconciler RECONCILER = new SubscriptionReconciler(
             Provider.AWS,
-            "sns-topic",
+            DeclarationId.SNS_TOPIC,
             subscription -> name(subscription.format(), subscription.endpoint().address()),
-            (topic, subscription) ->
-                    title(topic, subscription.format(), subscription.endpoint().address()),
+            DeclaredSubscription::title,
             AwsError.SERVICE_UNAVAILABLE::exception);
 
     /** The key of {@link #access} among the declared values. */
@@ -73,8 +73,15 @@ record DeclaredSubscription(
         return DeclaredValues.digest(List.of(protocol, endpoint));
     }
 
+    /** Adds the ID if the endpoint is not shown in full, since two subscriptions could then look the same. */
+    private static String title(TopicKey topic, Subscription existing) {
+        String endpoint = existing.endpoint().address();
+        return title(topic, existing.format(), endpoint)
+                + (HttpAddress.withoutSecrets(endpoint).equals(endpoint) ? "" : " with the ID " + existing.name());
+    }
+
     private static String title(TopicKey topic, String protocol, String endpoint) {
-        return "SNS subscription for " + HttpAddress.withoutPassword(endpoint) + " (" + protocol + ") to "
+        return "SNS subscription for " + HttpAddress.withoutSecrets(endpoint) + " (" + protocol + ") to "
                 + topic.name();
     }
 
@@ -134,13 +141,14 @@ record DeclaredSubscription(
     }
 
     /** Checks the function that the key {@code function} names. As in Subscribe, an ARN is not looked up. */
-    void checkFunction(Predicate<FunctionKey> hasEndpoint, Problems problems) {
+    void checkFunction(Predicate<FunctionKey> hasEndpoint, FileCheck check) {
         if (functionLocation == null) {
             return;
         }
         FunctionKey function = FunctionArn.parse(endpoint).orElseThrow().key();
-        if (!hasEndpoint.test(function)) {
-            problems.add(
+        String warning = "no file declares the function \"" + function.name() + "\", so it must already exist";
+        if (!hasEndpoint.test(function) && !check.assumes(functionLocation, warning)) {
+            check.problems().add(
                     functionLocation,
                     "the function " + function.name() + " has no endpoint in this account and region;"
                             + " declare it, or set POLYQUEUE_LAMBDA_ENDPOINT");
@@ -169,18 +177,24 @@ record DeclaredSubscription(
     /** Compares with a new subscription, because the declared values need not suit the others that this one has. */
     @Override
     public List<Difference> differences(Subscription existing, TopicDefinition definition, Edits edits) {
-        List<String> names =
-                new ArrayList<>(edits.select(attributes, DEFAULTS::get).keySet());
+        Set<String> names = new TreeSet<>(edits.select(attributes, DEFAULTS::get).keySet());
+        List<Difference> differences = new ArrayList<>();
         if (!names.isEmpty()) {
+            Subscription.Definition present = existing.definition();
             Subscription.Definition declared =
-                    rules(definition).change(existing.endpoint(), withoutSettings(existing.definition()), attributes);
-            names.removeIf(name -> SubscriptionRules.agree(existing.definition(), declared, Set.of(name)));
+                    rules(definition).change(existing.endpoint(), withoutSettings(present), attributes);
+            names.removeIf(name -> SubscriptionRules.agree(present, declared, Set.of(name)));
+            names.forEach(name -> differences.add(Difference.between(name, valueOf(present, name), valueOf(declared, name))));
         }
         if (setsAccess(existing, edits)
                 && !access.applyTo(existing.definition()).equals(existing.definition())) {
-            names.add(ACCESS);
+            differences.add(Difference.in(ACCESS));
         }
-        return names.stream().map(Difference::in).toList();
+        return differences;
+    }
+
+    private static @Nullable String valueOf(Subscription.Definition definition, String name) {
+        return definition.attributes().getOrDefault(name, DEFAULTS.get(name));
     }
 
     private static Subscription.Definition withoutSettings(Subscription.Definition definition) {

@@ -20,13 +20,16 @@ import dev.polyqueue.provisioning.ApiSection.OwnQueues;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
-import dev.polyqueue.provisioning.FileChanges;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -102,27 +105,31 @@ record DeclaredTopic(
         return TopicTags.added(TopicDefinitions.change(initial(key.name()), attributes, now), tags);
     }
 
-    /** Checks that an existing topic and its subscriptions can be changed as declared. */
-    void check(EngineServices engine, FileChanges changes, Problems problems) {
-        long now = engine.clocks().now(key.account());
-        engine.topics()
-                .find(key)
-                .ifPresent(present -> problems.check(location, AwsException.class, () -> {
-                    TopicDefinition changed = applyTo(present, changes.editsOf(this), now);
-                    Map<String, Subscription> existing = DeclaredSubscription.RECONCILER.byName(present);
-                    for (DeclaredSubscription each : subscriptions) {
-                        problems.check(
-                                each.location(),
-                                AwsException.class,
-                                () -> each.check(existing.get(each.name()), changed, changes.editsOf(each)));
-                    }
-                }));
+    /** Checks that the topic and its subscriptions, which may be from several files, can become as declared. */
+    void check(FileCheck check) {
+        long now = check.server().map(server -> server.clocks().now(key.account())).orElse(0L);
+        Optional<Topic> present = check.topic(key);
+        Problems problems = check.problems();
+        problems.check(location, AwsException.class, () -> {
+            TopicDefinition changed = planned(present, check.editsOf(this), now);
+            Map<String, Subscription> existing = present.map(DeclaredSubscription.RECONCILER::byName).orElse(Map.of());
+            for (DeclaredSubscription each : subscriptions) {
+                problems.check(
+                        each.location(),
+                        AwsException.class,
+                        () -> each.check(existing.get(each.name()), changed, check.editsOf(each)));
+            }
+        });
+    }
+
+    private TopicDefinition planned(Optional<Topic> present, Edits edits, long now) {
+        return present.map(topic -> applyTo(topic, edits, now)).orElseGet(() -> definition(now));
     }
 
     void apply(EngineServices engine, Reconciler reconciler) {
         TopicService topics = engine.topics();
         long now = engine.clocks().now(key.account());
-        Topic applied = reconciler.reconcile(
+        Optional<Topic> applied = reconciler.reconcile(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition(now)),
@@ -130,7 +137,10 @@ record DeclaredTopic(
                         differences(present.definition(), edits, now),
                         () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), edits, now)))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
-        DeclaredSubscription.RECONCILER.apply(topics, applied, subscriptions, reconciler);
+        if (applied.isPresent() || !reconciler.skips(this)) {
+            Supplier<TopicDefinition> planned = () -> planned(applied, reconciler.changes().editsOf(this), now);
+            DeclaredSubscription.RECONCILER.apply(topics, key, planned, subscriptions, reconciler);
+        }
     }
 
     /** @throws AwsException if the topic would have too many tags, or its subscriptions do not allow the change */
@@ -152,11 +162,18 @@ record DeclaredTopic(
 
     private List<Difference> differences(TopicDefinition present, Edits edits, long now) {
         TopicDefinition changed = withAttributes(present, edits, now);
-        List<String> keys = new ArrayList<>(TopicReader.ATTRIBUTES);
-        keys.removeIf(name -> !edits.touches(name) || TopicDefinitions.agree(key, present, changed, name));
-        if (!present.tags().equals(edits.applyToTags(present.tags(), tags))) {
-            keys.add(TopicReader.TAGS);
+        List<Difference> differences = new ArrayList<>();
+        for (String name : TopicReader.ATTRIBUTES) {
+            if (edits.touches(name) && !TopicDefinitions.agree(key, present, changed, name)) {
+                differences.add(Difference.between(name, present.attributes().get(name), changed.attributes().get(name)));
+            }
         }
-        return keys.stream().map(Difference::in).toList();
+        Map<String, String> allTags = edits.applyToTags(present.tags(), tags);
+        Stream.concat(present.tags().keySet().stream(), allTags.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(tag -> !Objects.equals(present.tags().get(tag), allTags.get(tag)))
+                .forEach(tag -> differences.add(Difference.between(Edits.tagKey(tag), present.tags().get(tag), allTags.get(tag))));
+        return differences;
     }
 }

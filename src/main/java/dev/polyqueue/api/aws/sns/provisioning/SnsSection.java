@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.sns.provisioning;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
+import dev.polyqueue.api.aws.lambda.LambdaSettings;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.yaml.Problems;
@@ -13,13 +14,16 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
-import dev.polyqueue.provisioning.FileChanges;
+import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +67,8 @@ public final class SnsSection implements ApiSection {
                 }
             }
         }
-        return new SnsDeclarations(List.copyOf(topics.values()));
+        LambdaSettings lambda = Binder.get(environment).bindOrCreate(LambdaSettings.PREFIX, LambdaSettings.class);
+        return new SnsDeclarations(List.copyOf(topics.values()), lambda.endpoint() != null);
     }
 
     @Override
@@ -71,12 +76,18 @@ public final class SnsSection implements ApiSection {
         DeclaredSubscription.RECONCILER.removeDropped(engine.topics(), reconciler);
     }
 
-    private record SnsDeclarations(List<DeclaredTopic> topics) implements Declarations {
+    @Override
+    public Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
+        return DeclaredSubscription.RECONCILER.titleFinder(engine.topics());
+    }
+
+    /** @param hasDefaultEndpoint whether even a function that nobody has declared has an endpoint */
+    private record SnsDeclarations(List<DeclaredTopic> topics, boolean hasDefaultEndpoint) implements Declarations {
 
         @Override
         public Declarations withOwnQueues(OwnQueues queues) {
             return new SnsDeclarations(
-                    topics.stream().map(topic -> topic.withOwnQueues(queues)).toList());
+                    topics.stream().map(topic -> topic.withOwnQueues(queues)).toList(), hasDefaultEndpoint);
         }
 
         @Override
@@ -93,18 +104,15 @@ public final class SnsSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, FileChanges changes, Problems problems) {
-            topics.forEach(topic -> topic.check(engine, changes, problems));
-        }
-
-        @Override
-        public void checkFunctions(EngineServices engine, Predicate<FunctionKey> declared, Problems problems) {
-            Predicate<FunctionKey> hasEndpoint = declared.or(function -> engine.beans()
-                    .getBean(EndpointResolver.class)
-                    .find(function)
-                    .isPresent());
+        public void check(FileCheck check) {
+            Predicate<FunctionKey> hasEndpoint = function -> hasDefaultEndpoint
+                    || check.declares(function)
+                    || check.service(EndpointResolver.class)
+                            .flatMap(endpoints -> endpoints.find(function))
+                            .isPresent();
             for (DeclaredTopic topic : topics) {
-                topic.subscriptions().forEach(subscription -> subscription.checkFunction(hasEndpoint, problems));
+                topic.check(check);
+                topic.subscriptions().forEach(subscription -> subscription.checkFunction(hasEndpoint, check));
             }
         }
 

@@ -3,8 +3,8 @@ package dev.polyqueue.api.aws.sqs.provisioning;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import java.util.ArrayDeque;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -39,25 +40,35 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
                 "copyTo and moveTo", DeclaredQueue::destinationLocations, key -> destinations(key, Map.of()), problems);
     }
 
-    /** Checks that every referenced queue is declared or exists, and that no cycle runs through existing queues. */
-    void check(QueueService server, Problems problems) {
+    /**
+     * Checks that every referenced queue is declared or exists, and that no cycle runs through existing queues.
+     *
+     * @param server finds the existing queues
+     * @param isAssumed tells whether a queue that is not found can pass
+     */
+    void check(
+            Function<QueueKey, Optional<Queue>> server, BiPredicate<Location, QueueKey> isAssumed, Problems problems) {
+        Function<QueueKey, Optional<DeadLetterCandidate>> targets = key -> declared(key)
+                .or(() -> server.apply(key)
+                        .map(found -> new DeadLetterCandidate(found.kind(), found.definition().attributes())));
         for (DeclaredQueue queue : queues.values()) {
-            checkDeadLetterQueue(
-                    queue,
-                    key -> declared(key).or(() -> DeadLetterCandidate.in(server).apply(key)),
-                    problems);
+            QueueKey target = queue.deadLetterQueue();
+            if (target != null && (targets.apply(target).isPresent() || !isAssumed.test(queue.redriveLocation(), target))) {
+                checkDeadLetterQueue(queue, targets, problems);
+            }
             queue.destinations().forEach((forwarding, destination) -> {
                 QueueKey key = queue.key().sibling(destination.name());
                 if (!destination.name().isEmpty()
                         && !queues.containsKey(key)
-                        && server.find(key).isEmpty()) {
+                        && server.apply(key).isEmpty()
+                        && !isAssumed.test(destination.location(), key)) {
                     problems.add(destination.location(), missing(forwarding.key(), key));
                 }
             });
         }
         Function<QueueKey, List<QueueKey>> next = key -> destinations(
                 key,
-                server.find(key).map(queue -> Forwarding.of(queue.definition())).orElse(Map.of()));
+                server.apply(key).map(queue -> Forwarding.of(queue.definition())).orElse(Map.of()));
         checkForCycles("copyTo and moveTo", DeclaredQueue::destinationLocations, next, problems);
     }
 

@@ -7,6 +7,7 @@ import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.yaml.Problems;
@@ -18,8 +19,9 @@ import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.Edits;
-import dev.polyqueue.provisioning.FileChanges;
+import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
+import dev.polyqueue.provisioning.Losses;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.time.Duration;
@@ -107,34 +109,32 @@ public final class SqsSection implements ApiSection {
         }
 
         @Override
-        public void check(EngineServices engine, FileChanges changes, Problems problems) {
+        public void check(FileCheck check) {
             Map<QueueKey, DeclaredQueue> edited = new LinkedHashMap<>(references.queues());
-            edited.replaceAll((key, queue) -> withDefaults(queue, changes));
-            new References(edited).check(engine.queues(), problems);
+            edited.replaceAll((key, queue) -> withDefaults(queue, check));
+            new References(edited).check(check::queue, check::assumes, check.problems());
             for (DeclaredQueue queue : queues) {
-                engine.queues()
-                        .find(queue.key())
+                check.queue(queue.key())
                         .filter(present -> !external.contains(queue.key()))
-                        .ifPresent(present -> problems.check(
+                        .ifPresent(present -> check.problems().check(
                                 queue.location(),
                                 AwsException.class,
-                                () -> new QueueChange(queue, present, changes.editsOf(queue))
+                                () -> new QueueChange(queue, present, check.editsOf(queue))
                                         .applyTo(present.definition())));
             }
         }
 
-        private DeclaredQueue withDefaults(DeclaredQueue queue, FileChanges changes) {
-            return external.contains(queue.key()) ? queue : queue.withDefaultsFor(changes.editsOf(queue));
+        private DeclaredQueue withDefaults(DeclaredQueue queue, FileCheck check) {
+            return external.contains(queue.key()) ? queue : queue.withDefaultsFor(check.editsOf(queue));
         }
 
         @Override
-        public Optional<Duration> visibilityTimeout(EngineServices engine, FileChanges changes, QueueKey key) {
+        public Optional<Duration> visibilityTimeout(FileCheck check, QueueKey key) {
             return Optional.ofNullable(references.queues().get(key)).map(queue -> {
                 Map<QueueAttribute, String> declared =
-                        new HashMap<>(withDefaults(queue, changes).attributes());
+                        new HashMap<>(withDefaults(queue, check).attributes());
                 declared.keySet().retainAll(List.of(QueueAttribute.VISIBILITY_TIMEOUT));
-                return engine.queues()
-                        .find(key)
+                return check.queue(key)
                         .filter(present -> declared.isEmpty() || external.contains(key))
                         .map(Queue::definition)
                         .orElseGet(() -> QueueAttributes.newQueue(queue.kind(), declared, Map.of()))
@@ -167,8 +167,10 @@ public final class SqsSection implements ApiSection {
 
         private static Change<Queue> change(DeclaredQueue queue, Queue present, Edits edits, EngineServices engine) {
             String retention = QueueAttribute.MESSAGE_RETENTION_PERIOD.wireName();
-            Edits safe = edits.keepingMessages(retention, present, queue.draft().definition(), engine);
-            return new QueueChange(queue, present, safe).in(engine.queues());
+            QueueDefinition declared = queue.draft().definition();
+            return new QueueChange(queue, present, edits.keepingMessages(retention, present, declared, engine))
+                    .in(engine.queues())
+                    .losing(retention, () -> Losses.ofRetention(present, declared, engine));
         }
     }
 }

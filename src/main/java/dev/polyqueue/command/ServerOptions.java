@@ -1,0 +1,98 @@
+package dev.polyqueue.command;
+
+import dev.polyqueue.platform.push.HttpAddress;
+import dev.polyqueue.platform.text.TextFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The options of every command that calls a running server. None takes a password, which others could read there. */
+final class ServerOptions {
+
+    private static final String DEFAULT_URL = "http://localhost:9324";
+
+    @Option(
+            names = "--url",
+            paramLabel = "<url>",
+            description = "The server. Default: POLYQUEUE_URL, or " + DEFAULT_URL)
+    @Nullable
+    String url;
+
+    @Option(names = "--user", paramLabel = "<name>", description = "The user to log in as. Default: POLYQUEUE_USER")
+    @Nullable
+    String user;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "<file>",
+            description = "A file with the user's password. Default: POLYQUEUE_PASSWORD_FILE, POLYQUEUE_PASSWORD, or"
+                    + " a prompt")
+    @Nullable
+    String passwordFile;
+
+    @Option(names = "--json", description = "Print the result as JSON")
+    boolean json;
+
+    private final Terminal terminal;
+
+    ServerOptions(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** Asks for the password if necessary, but sends nothing yet. */
+    ServerClient connect() {
+        URI server = server(orVariable(url, "POLYQUEUE_URL").orElse(DEFAULT_URL));
+        return new ServerClient(
+                server,
+                orVariable(user, "POLYQUEUE_USER")
+                        .map(name -> name + ":" + password(name))
+                        .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
+                        .orElse(null));
+    }
+
+    /** Prints the result for {@code --json}. It is ASCII, so that no text in it can control the terminal. */
+    void printJson(Object result) {
+        terminal.print(JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(result));
+    }
+
+    private Optional<String> orVariable(@Nullable String option, String variable) {
+        return Optional.ofNullable(option).or(() -> terminal.variable(variable));
+    }
+
+    /** An invalid URL is not repeated, because it may contain a password. */
+    private static URI server(String text) {
+        HttpAddress address = HttpAddress.of(text.replaceFirst("/+$", ""))
+                .filter(found -> found.url().getRawQuery() == null && found.url().getRawFragment() == null)
+                .orElseThrow(() -> new CommandException("The server's URL must be like https://queues.example.com"));
+        if (address.hasUserInfo()) {
+            throw new CommandException("The server's URL must not contain a login. Use --user and POLYQUEUE_PASSWORD");
+        }
+        return address.url();
+    }
+
+    private String password(String name) {
+        return orVariable(passwordFile, "POLYQUEUE_PASSWORD_FILE")
+                .map(ServerOptions::readPassword)
+                .or(() -> terminal.variable("POLYQUEUE_PASSWORD"))
+                .or(() -> Optional.ofNullable(terminal.person())
+                        .map(person -> person.answer("Password for " + name + ": ", true)))
+                .orElseThrow(() -> new CommandException(
+                        "There is no password for " + name + ". Set POLYQUEUE_PASSWORD, or use --password-file"));
+    }
+
+    private static String readPassword(String file) {
+        try {
+            return TextFile.read(Path.of(file)).replaceFirst("[\r\n]+\\z", "");
+        } catch (IOException | InvalidPathException unreadable) {
+            throw new CommandException("Cannot read the password from " + file, unreadable);
+        }
+    }
+}

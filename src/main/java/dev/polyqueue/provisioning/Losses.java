@@ -1,0 +1,63 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.service.MessageService;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.topic.WaitingPushes;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Says how a change can lose messages. */
+public final class Losses {
+
+    private static final String FILTERED = "messages that do not match the filter are dropped";
+
+    private Losses() {}
+
+    /** Empty if the key's new value loses nothing, or if that depends on the object's messages. */
+    static Optional<String> of(DeclarationId object, Difference change) {
+        boolean isRemoved = Difference.NONE.equals(change.to());
+        String loss = switch (change.key()) {
+            case "FilterPolicy", "FilterCriteria", "FilterTag", "filter" -> isRemoved ? null : FILTERED;
+            case "FilterPolicyScope" -> FILTERED;
+            case "isEnabled" -> "false".equals(change.to()) ? "a disabled consumer group gets no new messages" : null;
+            case "ArchivePolicy" ->
+                Difference.NONE.equals(change.from()) ? null : "archived messages beyond the new retention expire";
+            case "RedrivePolicy", "DlqPolicy" ->
+                isRemoved && object.isSubscription() ? "messages that cannot be delivered are dropped" : null;
+            default -> null;
+        };
+        return Optional.ofNullable(loss);
+    }
+
+    /** The loss from a new retention period; null if it is no shorter. */
+    public static @Nullable String ofRetention(Queue present, QueueDefinition declared, EngineServices engine) {
+        if (!shortens(present, declared)) {
+            return null;
+        }
+        return "messages older than %d seconds expire. The queue has %s"
+                .formatted(declared.settings().retention().toSeconds(), messages(count(present, engine)));
+    }
+
+    static boolean shortens(Queue present, QueueDefinition declared) {
+        return declared.settings().retention().compareTo(present.settings().retention()) < 0;
+    }
+
+    static long count(Queue queue, EngineServices engine) {
+        MessageCounts counts = engine.beans().getBean(MessageService.class).counts(queue, queue.primary());
+        return counts.visible() + counts.inFlight() + counts.delayed();
+    }
+
+    /** @param pending the number of the subscription's pending pushes */
+    static String ofSubscription(int pending) {
+        String more = pending == WaitingPushes.MAX_COUNTED ? " or more" : "";
+        return "its endpoint gets no new messages"
+                + (pending == 0 ? "" : ", and loses " + messages(pending) + more + " not yet delivered");
+    }
+
+    private static String messages(long count) {
+        return count + (count == 1 ? " message" : " messages");
+    }
+}

@@ -1,0 +1,174 @@
+package dev.polyqueue.provisioning;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds each file's record. A name settles that. A file without one may be an edit of the last file at its path, or
+ * another application's. Where both are possible it gets a new record, and so removes nothing.
+ */
+final class RecordFinder {
+
+    /** An MNS subscription keeps its ID when this value changes, although it is replaced. */
+    private static final String ENDPOINT = "Endpoint";
+
+    private final List<LoadedFile> files;
+    private final List<FileRecord> unclaimed;
+    private final Occasion occasion;
+    private final Predicate<DeclarationId> exists;
+    private final Set<DeclarationId> declared;
+
+    /**
+     * @param records with the most recently applied file first
+     * @param exists tells whether a subscription or trigger exists
+     */
+    RecordFinder(
+            List<LoadedFile> files, List<FileRecord> records, Occasion occasion, Predicate<DeclarationId> exists) {
+        this.files = files;
+        this.unclaimed = new ArrayList<>(records);
+        this.occasion = occasion;
+        this.exists = exists;
+        this.declared = files.stream().flatMap(LoadedFile::ids).collect(Collectors.toSet());
+    }
+
+    /**
+     * A file and its record, which is empty if the file is new.
+     *
+     * @param outdated why the file must change nothing; null if it may
+     */
+    record Match(
+            LoadedFile file, FileRecord previous, @Nullable String outdated) {}
+
+    List<Match> matchAll() {
+        List<Match> matches = new ArrayList<>();
+        for (LoadedFile file : files) {
+            FileRecord record = (file.origin().name() == null ? ofUnnamed(file) : ofNamed(file))
+                    .orElseGet(() -> FileRecord.empty(file.origin().path()));
+            unclaimed.removeIf(other -> other.id().equals(record.id()));
+            matches.add(new Match(file, record, whyOutdated(file, record).orElse(null)));
+        }
+        return matches;
+    }
+
+    /** A file that has just been named takes over the record at its path, if that leaves nothing to remove. */
+    private Optional<FileRecord> ofNamed(LoadedFile file) {
+        return unclaimed.stream()
+                .filter(record -> Objects.equals(record.name(), file.origin().name()))
+                .findFirst()
+                .or(() -> atPath(file)
+                        .filter(record -> record.name() == null && record.ids().allMatch(declared::contains))
+                        .max(Comparator.comparingLong(record -> record.ids().count())));
+    }
+
+    private Optional<FileRecord> ofUnnamed(LoadedFile file) {
+        // A server may still have the file from before it was named
+        List<FileRecord> known = atPath(file)
+                .filter(record -> record.hasHad(file.version()) && (record.name() == null || occasion.isStart()))
+                .filter(record -> files.stream()
+                        .noneMatch(other -> record.name() != null
+                                && record.name().equals(other.origin().name())))
+                .toList();
+        return known.stream()
+                .filter(record -> record.isAtVersion(file.version()))
+                .findFirst()
+                .or(() -> known.stream()
+                        .filter(record -> whyOutdated(file, record).isPresent())
+                        .findFirst())
+                .or(() -> edited(file));
+    }
+
+    /** The records that were made where the file lies, latest first. */
+    private Stream<FileRecord> atPath(LoadedFile file) {
+        return unclaimed.stream()
+                .filter(file::liesAt)
+                .filter(record -> record.path().equals(file.origin().path())
+                        || files.stream()
+                                .noneMatch(other -> other.origin().path().equals(record.path())));
+    }
+
+    private Optional<String> whyOutdated(LoadedFile file, FileRecord record) {
+        String version = file.version();
+        if (!occasion.isStart() || !record.hasHad(version) || record.isAtVersion(version)) {
+            return Optional.empty();
+        }
+        if (record.hasRetired(version)) {
+            return Optional.of("apply has replaced this version");
+        }
+        if (file.origin().name() == null && record.name() != null) {
+            return Optional.of("a later version has the name " + record.name());
+        }
+        return occasion.runsAny(record, record.versionsAfter(version))
+                ? Optional.of("another server has started with a later version")
+                : Optional.empty();
+    }
+
+    /** The record that the file is an edit of, unless another reading would remove something else. */
+    private Optional<FileRecord> edited(LoadedFile file) {
+        List<FileRecord> all =
+                atPath(file).filter(record -> record.name() == null).toList();
+        List<FileRecord> candidates = all.stream()
+                .filter(record -> isRelated(file, record) && !isReplaced(record, all.getFirst()))
+                .filter(record -> !mayBeAnotherApplication(file, record))
+                .toList();
+        return candidates.stream()
+                .filter(record -> candidates.stream().allMatch(other -> dropped(record).allMatch(other::has)))
+                .findFirst()
+                .or(() -> all.stream()
+                        .filter(record -> record.ids().findAny().isEmpty())
+                        .findFirst());
+    }
+
+    private boolean isRelated(LoadedFile file, FileRecord record) {
+        return record.ids().anyMatch(id -> file.declarations().isEmpty() || declared.contains(id));
+    }
+
+    /** Whether somebody has deleted all that only an earlier record has, and so has said that it was an edit. */
+    private boolean isReplaced(FileRecord record, FileRecord latest) {
+        List<DeclarationId> own =
+                record.ids().filter(id -> id.isRemovable() && !latest.has(id)).toList();
+        return !own.isEmpty() && own.stream().noneMatch(exists);
+    }
+
+    private Stream<DeclarationId> dropped(FileRecord record) {
+        return record.ids().filter(id -> id.isRemovable() && !declared.contains(id));
+    }
+
+    /** Whether the file would remove something, and differs from the record as two applications' files would. */
+    private boolean mayBeAnotherApplication(LoadedFile file, FileRecord record) {
+        if (file.ids().anyMatch(id -> hasOtherEndpoint(file, record, id))) {
+            return true;
+        }
+        // Whoever declares a function decides what triggers it
+        List<DeclarationId> atRisk = dropped(record)
+                .filter(id -> id.isSubscription() || !declared.contains(id.function()))
+                .toList();
+        if (atRisk.isEmpty()) {
+            return false;
+        }
+        Set<DeclarationId> added = file.ids().filter(id -> !record.has(id)).collect(Collectors.toSet());
+        Set<DeclarationId> extended = added.stream().map(DeclarationId::root).collect(Collectors.toSet());
+        boolean hasOtherConsumer = atRisk.stream().anyMatch(id -> extended.contains(id.root()));
+        boolean hasOtherObjects =
+                !added.isEmpty() && record.ids().anyMatch(id -> !id.isChild() && !declared.contains(id));
+        return hasOtherConsumer
+                || hasOtherObjects
+                || occasion.runsAny(record, record.content().versions());
+    }
+
+    private static boolean hasOtherEndpoint(LoadedFile file, FileRecord record, DeclarationId id) {
+        String before = record.valuesOf(id).getOrDefault(ENDPOINT, FileChanges.UNKNOWN);
+        return id.isSubscription()
+                && !before.equals(FileChanges.UNKNOWN)
+                && !before.equals(
+                        file.declarations().getOrDefault(id.text(), Map.of()).get(ENDPOINT));
+    }
+}

@@ -1,0 +1,271 @@
+package dev.polyqueue.provisioning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.command.CommandRun;
+import dev.polyqueue.testing.Http;
+import jakarta.persistence.EntityManagerFactory;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.hibernate.SessionFactory;
+import org.hibernate.stat.Statistics;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The commands {@code plan} and {@code apply} on one server. */
+class PlanAndApplyIT extends RestartFixture {
+
+    private static final String NAMED = "name: shop\n";
+    private static final String BEFORE = """
+            sqs: {queues: [{name: a}, {name: b}]}
+            sns: {topics: [{name: t, subscriptions: [{queue: a}]}]}
+            """;
+    private static final String AFTER = """
+            sqs: {queues: [{name: a, DelaySeconds: 5}, {name: b}]}
+            sns: {topics: [{name: t, subscriptions: [{queue: a}, {queue: b}]}]}
+            """;
+
+    @AutoClose
+    private final SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
+
+    /** Has the name of the server's file, but lies elsewhere. */
+    private Path clientFile(String text) {
+        Path directory = folder.resolve("client");
+        assertThat(directory.toFile().mkdir() || Files.isDirectory(directory)).isTrue();
+        return QueueFileFixture.file(directory, "q.yaml", text);
+    }
+
+    private String run(int status, Object... arguments) {
+        return CommandRun.of(Map.of("POLYQUEUE_URL", server.url()), null, arguments).expect(status);
+    }
+
+    private String plan(int status, String text) {
+        return run(status, "plan", clientFile(text), "--detailed-exitcode");
+    }
+
+    private String apply(String text) {
+        return run(0, "apply", clientFile(text), "--yes");
+    }
+
+    private void setDelay(String seconds) {
+        sqs.setQueueAttributes(queue -> queue.queueUrl(server.url() + "/000000000000/a")
+                .attributes(Map.of(QueueAttributeName.DELAY_SECONDS, seconds)));
+    }
+
+    private String records() {
+        return server.database().jdbc().queryForList("SELECT * FROM applied_file ORDER BY id").toString();
+    }
+
+    @Test
+    void aPlanChangesNothingAndSaysWhatApplyThenDoesInEveryApi() {
+        for (String text : List.of(FileEditsIT.FULL, FileEditsIT.BARE, FileEditsIT.FULL, "")) {
+            Path file = clientFile(NAMED + text);
+            String before = state() + records();
+
+            JsonNode plan = JsonMapper.shared().readTree(run(0, "plan", file, "--json"));
+            assertThat(state() + records()).isEqualTo(before);
+            CommandRun applied = CommandRun.of("apply", file, "--json", "-y", "--url", server.url());
+            applied.expect(0);
+
+            JsonNode done = JsonMapper.shared().readTree(applied.out());
+            plan.get("steps").forEach(step -> ((ObjectNode) step).remove("loss"));
+            assertThat(done).isEqualTo(plan);
+            assertThat(plan.get("steps").findValuesAsString("action")).isNotEmpty().doesNotContain("keep");
+            assertThat(applied.err() + plan).doesNotContain("hunter2");
+            assertThat(plan(0, NAMED + text)).endsWith("No changes.\n");
+        }
+        assertThat(state()).contains("name: orders", "name: events", "name: news").doesNotContain("subscriptions");
+    }
+
+    @Test
+    void aPlanShowsBothValuesInEveryApiAndNoSecrets() {
+        start(NAMED + FileEditsIT.FULL);
+
+        String plan = plan(2, NAMED + FileEditsIT.BARE.replace("localhost:9/h", "localhost:8/a?token=h"));
+
+        assertThat(plan)
+                .contains("VisibilityTimeout 77 -> 30", "DisplayName Shop -> (none)", "RawMessageDelivery true -> false")
+                .contains("BatchSize 50 -> 10", "Timeout 9 -> (none)", "endpoint http://localhost:9/**** -> (none)")
+                .contains("visibilityInSeconds 45 -> 30", "isEnabled false -> true", "PollingWaitSeconds 2 -> 0")
+                .contains("- remove SNS subscription for http://localhost:9/**** (http) to events with the ID")
+                .contains("- remove MNS subscription web to news", "+ create MNS subscription web to news")
+                .doesNotContain("hunter2");
+        assertThat(plan.lines().filter(line -> line.startsWith("    ") && !line.contains(" -> ")))
+                .allMatch(line -> line.matches(".*(CAN LOSE|replaces it|need a policy).*"));
+    }
+
+    @Test
+    void aPlanMarksWhatCanLoseMessagesAndWhatStaysAsItWasSetByHand() {
+        String file = NAMED + """
+                sqs: {queues: [{name: a, DelaySeconds: 0, MessageRetentionPeriod: %d}]}
+                sns: {topics: [{name: t, subscriptions: [{queue: a%s}]}]}
+                mns: {topics: [{name: t, subscriptions: [%s]}]}
+                """;
+        start(file.formatted(600, "", "{name: s, Endpoint: 'mail:x'}"));
+        sqs.sendMessage(message -> message.queueUrl(server.url() + "/000000000000/a").messageBody("m"));
+        setDelay("9");
+
+        assertThat(plan(2, file.formatted(60, ", FilterPolicy: {kind: [a]}", "")))
+                .contains("CAN LOSE MESSAGES: messages older than 60 seconds expire. The queue has 1 message")
+                .contains("CAN LOSE MESSAGES: messages that do not match the filter are dropped")
+                .contains("CAN LOSE MESSAGES: its endpoint gets no new messages")
+                .contains("= keep SQS queue a", "DelaySeconds is 9 instead of 0", "3 of these can lose messages");
+        assertThat(plan(2, file.formatted(900, "", "{name: s, Endpoint: 'mail:x'}"))).doesNotContain("LOSE");
+        run(0, "plan", clientFile(file.formatted(60, "", "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            mns: {queues: [{name: q, QueueType: fifo}]}                     | QueueType is normal and cannot be changed
+            lambda: {functions: [{name: f, triggers: [{queue: missing}]}]}  | the queue missing does not exist
+            oci: {queus: []}                                                | unknown key
+            """)
+    void nothingIsAppliedIfAnythingIsImpossible(String part, String reason) {
+        start(NAMED + BEFORE + "mns: {queues: [{name: q}]}");
+        String before = state() + records();
+        String text = NAMED + AFTER + part;
+
+        assertThat(plan(1, text)).contains(reason);
+        assertThat(run(1, "apply", clientFile(text), "--yes")).contains(reason, "Nothing was applied");
+        HttpResponse<String> forced = Http.send(Http.request(server.url() + "/_polyqueue/queue-file/apply?plan=any")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(JsonMapper.shared()
+                        .writeValueAsString(Map.of("files", List.of(Map.of("path", "q.yaml", "text", text)))))));
+        assertThat(forced.statusCode()).isEqualTo(400);
+
+        assertThat(state() + records()).isEqualTo(before);
+    }
+
+    @Test
+    void applyNeedsConsentAndAppliesOnlyThePlanThatItShowed() {
+        start(NAMED + BEFORE);
+        Object[] command = {"apply", clientFile(NAMED + AFTER), "--url", server.url()};
+        assertThat(CommandRun.of(command).expect(1)).contains("DelaySeconds 0 -> 5", "add --yes");
+        CommandRun.of(Map.of(), question -> "", command).expect(1);
+        Iterator<String> answers = List.of("y", "n").iterator();
+
+        String output = CommandRun.of(Map.of(), question -> {
+            setDelay("3");
+            return answers.next();
+        }, command).expect(1);
+
+        assertThat(output).contains("DelaySeconds 0 -> 5", "changed meanwhile", "DelaySeconds 3 -> 5");
+        assertThat(state()).contains("DelaySeconds: 3").doesNotContain("queue: b");
+        assertThat(CommandRun.of(Map.of(), question -> "yes", command).expect(0)).contains("Applied: 1 created, 1 changed");
+        assertThat(CommandRun.of(command).expect(0)).isEqualTo("No changes.\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void aServerWithTheFileFromBeforeChangesNothingAndSaysSo(boolean wasNamed, boolean isNamed) {
+        String old = (wasNamed ? NAMED : "") + BEFORE;
+        String name = isNamed ? NAMED : "";
+        start(old);
+        String before = state();
+        apply(name + AFTER);
+        String after = state();
+
+        assertThat(start(old)).contains("q.yaml is outdated, because apply has replaced this version");
+        assertThat(state()).isEqualTo(after).isNotEqualTo(before);
+        assertThat(problems()).singleElement().asString().contains("is outdated");
+
+        assertThat(apply(name + BEFORE)).contains("Applied: 0 created, 1 changed, 1 removed");
+        assertThat(state()).isEqualTo(before);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void anOutdatedFileStaysOutdatedAndDoesNotHoldUpTheOthers() {
+        Path old = file("q.yaml", NAMED + "sqs: {queues: [{name: gone}, {name: a, copyTo: gone}]}");
+        startWith(old);
+        for (int delay = 1; delay <= 12; delay++) {
+            apply(NAMED + "sqs: {queues: [{name: a, DelaySeconds: %d}]}".formatted(delay));
+        }
+        sqs.deleteQueue(queue -> queue.queueUrl(server.url() + "/000000000000/gone"));
+
+        startWith(old, file("other.yaml", "sqs: {queues: [{name: other}]}"));
+
+        assertThat(state()).contains("DelaySeconds: 12", "name: other").doesNotContain("gone");
+        assertThat(start(NAMED + "sqs: {queues: [{name: a, DelaySeconds: 99}]}")).contains("1 changed");
+    }
+
+    @Test
+    void anUnnamedFileThatIsNotTheServersRemovesNothing() {
+        start(AFTER);
+
+        assertThat(run(0, "apply", file("team.yaml", BEFORE), "--yes")).contains("is new to this server", "No changes");
+
+        assertThat(start(AFTER)).doesNotContain("outdated");
+    }
+
+    @Test
+    void anApplyThatHasFailedCanBeRepeated() {
+        start(NAMED + BEFORE);
+        server.database().jdbc().execute("ALTER TABLE subscription ADD CONSTRAINT crash CHECK (false) NOT VALID");
+        try {
+            assertThat(run(1, "apply", clientFile(NAMED + AFTER), "--yes")).contains("Run apply again");
+        } finally {
+            server.database().jdbc().execute("ALTER TABLE subscription DROP CONSTRAINT crash");
+        }
+
+        assertThat(apply(NAMED + AFTER)).contains("Applied: 1 created, 0 changed");
+        assertThat(state()).contains("DelaySeconds: 5", "queue: b");
+    }
+
+    @Test
+    void templatesACdkDirectoryAndElasticMqsFileAreAppliedLikeQueueFiles() throws IOException {
+        Path cdk = Files.createDirectory(folder.resolve("cdk.out"));
+        String manifest = "{\"version\": \"1\", \"artifacts\": {%s}}";
+        String stack = "\"%1$s\": {\"type\": \"aws:cloudformation:stack\", \"properties\": {\"templateFile\": \"%1$s.json\"}}";
+        QueueFileFixture.file(cdk, "one.json", """
+                Parameters: {Name: {Type: String}}
+                Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref Name}}}
+                """);
+        QueueFileFixture.file(cdk, "two.json", """
+                Resources: {T: {Type: AWS::SNS::Topic, Properties: {Subscription: [{Protocol: sms, Endpoint: "+15550100"}]}}}
+                """);
+        QueueFileFixture.file(cdk, "manifest.json", manifest.formatted(stack.formatted("one") + "," + stack.formatted("two")));
+        Path conf = file("elasticmq.conf", "queues.uploads.delay = 5s");
+
+        assertThat(run(0, "apply", "app=" + cdk, conf, "--yes", "--parameters", "Name=named")).contains("4 created");
+        assertThat(state()).contains("name: named", "name: uploads", "DelaySeconds: 5");
+
+        QueueFileFixture.file(cdk, "manifest.json", manifest.formatted(stack.formatted("one")));
+        Path moved = Files.move(cdk, folder.resolve("moved.out"));
+        assertThat(run(0, "apply", "app=" + moved, "--yes", "--parameters", "Name=named")).contains("1 removed");
+    }
+
+    @Test
+    void planningAnUnchangedFileNeedsNoStatementPerQueue() {
+        String text = IntStream.range(0, 50)
+                .mapToObj("{name: q%d, DelaySeconds: 1}"::formatted)
+                .collect(Collectors.joining(", ", NAMED + "sqs: {queues: [", "]}"));
+        apply(text);
+        Statistics hibernate = server.bean(EntityManagerFactory.class).unwrap(SessionFactory.class).getStatistics();
+        hibernate.setStatisticsEnabled(true);
+        try {
+            server.withoutJobs(() -> {
+                hibernate.clear();
+                plan(0, text);
+                assertThat(hibernate.getPrepareStatementCount()).isLessThan(10);
+            });
+        } finally {
+            hibernate.setStatisticsEnabled(false);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.polyqueue.provisioning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.command.CommandRun;
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.ServerPair;
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestEnvironment;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sns.SnsClient;
+
+/** Queue files on servers that share a database. */
+@Slow
+@UsesServerPair
+class RolloutIT {
+
+    private final TestServer first = ServerPair.first();
+    private final TestServer second = ServerPair.second();
+
+    /** Begins every name, because the pair serves other tests too. */
+    private final String prefix = "r" + UUID.randomUUID().toString().substring(0, 8);
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void emptyServers() {
+        first.database().jdbc().update("DELETE FROM applied_file");
+        Path empty = QueueFileFixture.file(folder, "empty.yaml", "{}");
+        List.of(first, second).forEach(server -> QueueFileFixture.restart(server, empty.toString()));
+        Http.send(Http.request(first.url() + "/_polyqueue/accounts/default")
+                .header("Content-Type", "application/json")
+                .DELETE());
+    }
+
+    /** Subscribes the queues to a topic. */
+    private Path file(boolean isNamed, String... queues) {
+        String text = (isNamed ? "name: shop\n" : "") + "sqs: {queues: [%s]}\nsns: {topics: [{name: %s, subscriptions: [%s]}]}"
+                .formatted(each("name", queues), prefix, each("queue", queues));
+        return QueueFileFixture.file(folder, "queues.yaml", text);
+    }
+
+    private String each(String key, String... queues) {
+        return Stream.of(queues).map(queue -> "{" + key + ": " + prefix + queue + "}").collect(Collectors.joining(", "));
+    }
+
+    private String topic() {
+        return "arn:aws:sns:us-east-1:000000000000:" + prefix;
+    }
+
+    private List<String> subscribed() {
+        try (SnsClient sns = Sns.client(first.url(), "x", "x", "us-east-1")) {
+            return sns.listSubscriptionsByTopic(request -> request.topicArn(topic())).subscriptions().stream()
+                    .map(each -> each.endpoint().replaceFirst(".*" + prefix, ""))
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOldServerThatRestartsDuringARolloutChangesNothing(boolean isNamed) {
+        QueueFileFixture.restart(first, file(isNamed, "a").toString());
+        QueueFileFixture.restart(second, file(isNamed, "a", "b").toString());
+
+        QueueFileFixture.restart(first, file(isNamed, "a").toString());
+
+        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+        assertThat(QueueFileFixture.problems(first.url())).singleElement().asString().contains("outdated", "later version");
+
+        QueueFileFixture.restart(second, file(isNamed, "a").toString()); // the rollout is undone
+        assertThat(subscribed()).containsExactly("a");
+        QueueFileFixture.restart(second, file(isNamed, "a", "b").toString());
+        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void whileAnotherServerRunsOnlyANamedFileRemovesItsSubscription() {
+        QueueFileFixture.restart(first, file(false, "a").toString());
+
+        QueueFileFixture.restart(second, file(false, "b").toString());
+        QueueFileFixture.restart(second, file(false).toString()); // an application that only publishes
+        assertThat(subscribed()).contains("a");
+
+        QueueFileFixture.restart(first, file(true, "a", "b").toString());
+        QueueFileFixture.restart(second, file(true).toString());
+        assertThat(subscribed()).isEmpty();
+    }
+
+    @Test
+    void aRealServerWithAnOldFileServesAndOneThatWasKilledHoldsNothingUp() throws Exception {
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        QueueFileFixture.restart(second, file(true, "a", "b").toString());
+        Map<String, String> settings = Map.of("POLYQUEUE_QUEUES", file(true, "a").toString());
+
+        try (ServerProcess old = ServerProcess.start(first.database(), settings)) {
+            assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+            assertThat(QueueFileFixture.problems(old.url())).singleElement().asString().contains("is outdated");
+        }
+
+        List<String> command = new ArrayList<>(ServerProcess.command());
+        command.addAll(List.of("apply", file(true, "a").toString(), "--url", first.url(), "--yes"));
+        Process apply = TestEnvironment.process(command).redirectErrorStream(true).start();
+        assertThat(new String(apply.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("1 of the other servers did not answer", "Applied: 0 created, 0 changed, 1 removed");
+        assertThat(apply.waitFor()).isZero();
+        assertThat(first.database().jdbc().queryForObject("SELECT count(*) FROM running_server", Integer.class))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void applyReturnsOnlyWhenTheOtherServerObeys() {
+        String text = "name: shop\nsqs: {queues: [{name: %1$s}]}\nlambda: {functions: [{name: %1$s, endpoint: '', triggers: [{queue: %1$s}]}]}";
+        Path file = QueueFileFixture.file(folder, "queues.yaml", text.formatted(prefix));
+        await().until(() -> first.database().jdbc().queryForObject("SELECT count(*) FROM running_server", Integer.class) == 2);
+        List<CompletableFuture<CommandRun>> run = new ArrayList<>();
+
+        second.withoutJobs(() -> {
+            run.add(Background.call(() -> CommandRun.of("apply", file, "--yes", "--url", first.url())));
+            await().until(() -> !first.database().jdbc().queryForList("SELECT id FROM running_server WHERE asked > answered").isEmpty());
+            assertThat(run.getFirst()).isNotDone();
+        });
+
+        assertThat(Background.result("apply", run.getFirst()).expect(0)).doesNotContain("did not answer");
+        assertThat(second.bean(FunctionRegistry.class).current().mappings())
+                .anyMatch(mapping -> mapping.queue().name().equals(prefix));
+    }
+
+    @Test
+    void twoAppliesAtOnceTakeTurns() {
+        Path file = file(true, "a", "b");
+        CyclicBarrier bothHavePlanned = new CyclicBarrier(2);
+        UnaryOperator<String> person = question -> {
+            assertThatCode(() -> bothHavePlanned.await(1, TimeUnit.MINUTES)).doesNotThrowAnyException();
+            return "y";
+        };
+
+        List<CompletableFuture<CommandRun>> runs = Stream.of(first, second)
+                .map(server -> Background.call(() -> CommandRun.of(Map.of(), person, "apply", file, "--url", server.url())))
+                .toList();
+
+        assertThat(runs.stream().map(run -> Background.result("apply", run).expect(0).lines().toList().getLast()))
+                .containsExactlyInAnyOrder("Applied: 5 created, 0 changed, 0 removed.", "Applied: 0 created, 0 changed, 0 removed.");
+    }
+}
