@@ -273,6 +273,84 @@ paths:
                 type: string
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/queue-file/plan:
+    post:
+      tags:
+      - Queues
+      summary: Tells what applying queue files would do
+      description: "It changes nothing, so a viewer can ask, even if the console is read-only. Mistakes in the files are part of the plan."
+      operationId: planQueueFiles
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/QueueFileSet"
+            examples:
+              plan:
+                value:
+                  files:
+                  - path: queues.yaml
+                    text: "{name: shop, sqs: {queues: [{name: planned}]}}"
+              refused:
+                value:
+                  files: []
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Plan"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/queue-file/apply:
+    post:
+      tags:
+      - Queues
+      summary: "Applies queue files, and returns what was done once all servers obey"
+      description: "It changes nothing if anything is impossible, or if the plan is no longer the given one. It never deletes a queue or topic, and can be repeated."
+      operationId: applyQueueFiles
+      parameters:
+      - name: plan
+        in: query
+        description: The ID of the plan to apply
+        required: true
+        schema:
+          type: string
+        example: id-of-a-plan
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/QueueFileSet"
+            examples:
+              apply:
+                value:
+                  files:
+                  - path: queues.yaml
+                    text: "{name: shop, sqs: {queues: [{name: planned}]}}"
+              refused:
+                value:
+                  files:
+                  - path: queues.yaml
+                    text: "sqs: {queues: [{}]}"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Plan"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "409":
+          description: "The plan is no longer the given one, so nothing was applied"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}:
     get:
       tags:
@@ -3236,6 +3314,20 @@ components:
       - kind
       - name
       - region
+    Difference:
+      type: object
+      description: A value in which an object differs from its declaration.
+      properties:
+        key:
+          type: string
+        from:
+          type: string
+          description: The object's value; null if the values are not shown
+        to:
+          type: string
+          description: The declared value; null if the values are not shown
+      required:
+      - key
     DifferenceCount:
       type: object
       properties:
@@ -3824,6 +3916,59 @@ components:
             $ref: "#/components/schemas/EventView"
       required:
       - history
+    Plan:
+      type: object
+      description: What applying some files does.
+      properties:
+        id:
+          type: string
+          description: "Identifies the files and their changes. Applying takes it, and is refused if the plan is no longer the same"
+        files:
+          type: array
+          items:
+            $ref: "#/components/schemas/PlannedFile"
+        steps:
+          type: array
+          description: In the order in which they are applied
+          items:
+            $ref: "#/components/schemas/Step"
+        unchanged:
+          type: integer
+          format: int32
+          description: How many declared objects stay as they are
+        errors:
+          type: array
+          description: "Mistakes in the files, and their conflicts with the server. If there are any, there are no steps"
+          items:
+            type: string
+        warnings:
+          type: array
+          description: What may be a mistake
+          items:
+            type: string
+      required:
+      - errors
+      - files
+      - id
+      - steps
+      - unchanged
+      - warnings
+    PlannedFile:
+      type: object
+      description: A file or `cdk.out` directory.
+      properties:
+        path:
+          type: string
+          description: As in the request
+        name:
+          type: string
+          description: Absent if it has none
+        known:
+          type: boolean
+          description: Whether the server has a record of it. A new file removes nothing
+      required:
+      - known
+      - path
     Problem:
       type: object
       description: An error in RFC 9457 format
@@ -4047,6 +4192,23 @@ components:
       - tags
       - tasks
       - visibilityTimeout
+    QueueFileSet:
+      type: object
+      properties:
+        files:
+          type: array
+          description: "Up to 100 queue files and templates. For a `cdk.out` directory, send its `manifest.json` and its stacks' templates"
+          items:
+            $ref: "#/components/schemas/SentFile"
+          maxItems: 100
+          minItems: 0
+        parameters:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Values for the templates' parameters and imports, which override the server's"
+      required:
+      - files
     QueuePage:
       type: object
       description: A page of the queue list.
@@ -4443,6 +4605,22 @@ components:
       required:
       - id
       - stored
+    SentFile:
+      type: object
+      description: "A queue file, a template, or the CDK's manifest."
+      properties:
+        path:
+          type: string
+          description: "The file's path on the client, with forward slashes. The server never opens it"
+          pattern: "[^\\x00-\\x1f]{1,1000}"
+        name:
+          type: string
+          description: Names a file that cannot say `name` itself
+        text:
+          type: string
+      required:
+      - path
+      - text
     ServerInstance:
       type: object
       properties:
@@ -4460,7 +4638,7 @@ components:
       properties:
         about:
           type: string
-          description: The response field that shows the problem
+          description: "The response field that shows the problem, or `queueFiles` for what the start has left undone"
         text:
           type: string
           description: "The cause, the consequence and the remedy"
@@ -4528,6 +4706,40 @@ components:
       - tables
       - version
       - waitingConsumers
+    Step:
+      type: object
+      description: "Something that applying the files does, or leaves undone."
+      properties:
+        action:
+          type: string
+          enum:
+          - create
+          - change
+          - remove
+          - keep
+          - leave
+          - impossible
+        object:
+          type: string
+          description: "What it concerns, such as `SQS queue orders`"
+        location:
+          type: string
+          description: Where that is declared; absent if it no longer is
+        differences:
+          type: array
+          description: "The values that change, or that stay although the file has others"
+          items:
+            $ref: "#/components/schemas/Difference"
+        reason:
+          type: string
+          description: "Why it is replaced, or why it is not done and what to do about that"
+        loss:
+          type: string
+          description: How it can lose messages. Only a plan tells
+      required:
+      - action
+      - differences
+      - object
     SubscriptionEvents:
       type: object
       description: The latest deliveries to a subscription.
@@ -5023,6 +5235,8 @@ x-operation-order:
 - listClocks
 - listQueues
 - exportQueueFile
+- planQueueFiles
+- applyQueueFiles
 - addQueue
 - showQueue
 - changeQueue
@@ -5059,3 +5273,7 @@ x-operation-order:
 - removeSubscription
 - showTopic
 - removeTopic
+x-placeholders:
+  id-of-a-plan:
+  - operation: planQueueFiles
+    pointer: /id

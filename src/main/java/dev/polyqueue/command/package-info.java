@@ -2,8 +2,8 @@
  * The commands, such as {@code validate}, on picocli. {@link dev.polyqueue.command.Commands} lists them.
  *
  * <p>A command that reads the server's settings has {@link dev.polyqueue.command.SettingOptions}. One that calls a
- * running server has {@link dev.polyqueue.command.ServerOptions}, and needs no Spring. All of them print and ask through
- * a {@link dev.polyqueue.command.Terminal}, and fail with a {@link dev.polyqueue.command.CommandException}.
+ * running server has {@link dev.polyqueue.command.ServerOptions}, and needs no Spring. All of them print and ask
+ * through a {@link dev.polyqueue.command.Terminal}, and fail with a {@link dev.polyqueue.command.CommandException}.
  */
 @NullMarked
 package dev.polyqueue.command;

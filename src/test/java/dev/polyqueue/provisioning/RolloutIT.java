@@ -93,7 +93,9 @@ class RolloutIT {
         assertThat(QueueFileFixture.problems(first.url())).singleElement().asString().contains("outdated", "later version");
 
         QueueFileFixture.restart(second, file(isNamed, "a").toString()); // the rollout is undone
-        assertThat(subscribed()).containsExactly("a");
+        // Beside a running server, an unnamed file could be another application's
+        assertThat(subscribed()).containsExactlyInAnyOrderElementsOf(isNamed ? List.of("a") : List.of("a", "b"));
+        assertThat(QueueFileFixture.problems(second.url())).hasSize(isNamed ? 0 : 1);
         QueueFileFixture.restart(second, file(isNamed, "a", "b").toString());
         assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
     }

@@ -22,8 +22,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
- * Calls the roll of the servers that share the database, and answers the calls of the others. A call counts as a change,
- * so servers notice it as they notice a new queue, and need no heartbeat.
+ * Calls the roll of the servers that share the database, and answers the calls of the others. A call counts as a
+ * change, so servers notice it as they notice a new queue, and need no heartbeat.
  */
 @Service
 public class RollCallService implements QueueListener {

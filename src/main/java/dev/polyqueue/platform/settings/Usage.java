@@ -15,7 +15,6 @@ public final class Usage {
     /** Fits a terminal of 80 by 24 characters, with a line left for the prompt. */
     private static final String TEXT = """
             Polyqueue is a queue server for Amazon SQS and SNS, OCI Queue and Alibaba MNS.
-
             Usage: java -jar polyqueue.jar [<command>] [--<setting>=<value> ...] | --version
 
             Common settings, all optional, or as variables such as POLYQUEUE_PORT:
