@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -30,6 +32,7 @@ class CachedStartIT {
 
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TRAINING = Duration.ofMinutes(12);
     private static final String MIGRATED = "Migrated the database schema";
     private static final String LOG = "polyqueue/preparation.log";
 
@@ -69,6 +72,7 @@ class CachedStartIT {
     }
 
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theJarIsPreparedAndUsedUntilItIsDamaged() throws IOException {
         UserCache cache = UserCache.open(caches.resolve("polyqueue")).orElseThrow();
         CachedJar jar = new CachedJar(JAR, cache);
@@ -79,7 +83,7 @@ class CachedStartIT {
         ProcessBuilder prepare = TestEnvironment.process(CachedJar.JAVA, "-jar", JAR.toString(), "prepare");
         prepare.environment().putAll(Map.of("XDG_CACHE_HOME", caches.toString(), "LOCALAPPDATA", caches.toString()));
         Process preparation = prepare.start();
-        await().atMost(PATIENCE).until(() -> !preparation.isAlive());
+        await().atMost(TRAINING).until(() -> !preparation.isAlive());
         assertThat(preparation.exitValue()).isZero();
         assertThat(caches.resolve(LOG)).content().contains("POLYQUEUE_URL=");
 

@@ -13,8 +13,14 @@ public record Arn(String partition, String service, String region, String accoun
     /** The minimum number of colon-separated parts in an ARN. */
     public static final int PARTS = 6;
 
-    /** Parses an ARN; empty if the text is malformed. */
+    /** Far more than AWS allows. Parsing copies the text, and a request can hold one that would then fill the heap. */
+    private static final int MAX_LENGTH = 1 << 16;
+
+    /** Parses an ARN; empty if the text is malformed or too long. */
     public static Optional<Arn> parse(String text) {
+        if (text.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
         String[] parts = text.split(":", PARTS);
         if (parts.length != PARTS || !parts[0].equals("arn") || parts[5].isEmpty()) {
             return Optional.empty();

@@ -5,6 +5,7 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.Optional;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The ARN of a topic (contract section 1.4). */
@@ -28,7 +29,7 @@ public record TopicArn(String region, String account, String name) {
         if (text == null) {
             throw SnsError.MISSING_ARN.exception(parameter);
         }
-        int parts = text.split(":", Arn.PARTS).length;
+        int parts = StringUtils.countMatches(text, ':') + 1;
         if (parts < Arn.PARTS) {
             throw SnsError.SHORT_ARN.exception(parameter, parts);
         }
