@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.http.DeliveryPolicy;
 import dev.polyqueue.api.aws.sns.http.InvalidDeliveryPolicyException;
+import dev.polyqueue.platform.http.ErrorMessages;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +105,7 @@ final class TopicAttribute {
 
     static boolean isTrue(String name, String value) {
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw invalid(name, "Invalid value [" + value + "]. Must be true or false.");
+            throw invalid(name, "Invalid value [" + ErrorMessages.abbreviate(value) + "]. Must be true or false.");
         }
         return Boolean.parseBoolean(value);
     }
