@@ -56,7 +56,7 @@ class UnconfirmedReceiveIT {
         String unconfirmed = "delivery WHERE unconfirmed AND queue_id = " + queue.id();
 
         try (HeldLock _ = HeldLock.on(database, unconfirmed)) {
-            TestServer.shared().bean(MessageStore.class).confirm(queue, claimed);
+            get(TestServer.shared().bean(MessageStore.class).confirm(queue, claimed, 0));
             get(engine.messages.awaitWrites(queue));
         }
 

@@ -145,6 +145,8 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     private final Clock clock;
     private final List<Stored> messages = new ArrayList<>();
     private final Deque<Claim> waitingClaims = new ArrayDeque<>();
+    private final List<Long> spareTimes = new ArrayList<>();
+    private CompletableFuture<Void> confirmed = CompletableFuture.completedFuture(null);
     private int maxPerClaim = Integer.MAX_VALUE;
     private long lastId;
     private boolean stopped;
@@ -280,7 +282,21 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public void confirm(Queue queue, List<Delivery> deliveries) {} // it has no dead letters
+    public CompletableFuture<?> confirm(Queue queue, List<Delivery> deliveries, long spareMillis) {
+        spareTimes.add(spareMillis);
+        return confirmed;
+    }
+
+    /** Makes all receives wait for their confirmation, until the test completes the result. */
+    public CompletableFuture<Void> holdConfirmations() {
+        confirmed = new CompletableFuture<>();
+        return confirmed;
+    }
+
+    /** The milliseconds that each confirmation was allowed to take. */
+    public List<Long> spareTimes() {
+        return spareTimes;
+    }
 
     @Override
     public CompletableFuture<Attempt> repeatAttempt(

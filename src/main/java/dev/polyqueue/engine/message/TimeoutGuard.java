@@ -27,6 +27,11 @@ public final class TimeoutGuard {
         return isTooMuch(wantedMillis, lostMillis - extraMillis(wantedMillis));
     }
 
+    /** How much more a claim with {@link #timeoutMillis} may lose before it is late. */
+    public long spareMillis(long wantedMillis, long lostMillis) {
+        return toleranceMillis(wantedMillis) + extraMillis(wantedMillis) - lostMillis;
+    }
+
     /** Prepares for the next claim, after one that has found messages. */
     public void recordLoss(long lostMillis) {
         expectedLossMillis = Math.min(lostMillis, lastLossMillis);
@@ -39,6 +44,10 @@ public final class TimeoutGuard {
 
     /** A timeout of 0 has nothing to lose. */
     private static boolean isTooMuch(long wantedMillis, long lostMillis) {
-        return wantedMillis > 0 && lostMillis > Math.max(MIN_TOLERANCE_MILLIS, wantedMillis * TOLERANCE);
+        return wantedMillis > 0 && lostMillis > toleranceMillis(wantedMillis);
+    }
+
+    private static long toleranceMillis(long wantedMillis) {
+        return Math.max(MIN_TOLERANCE_MILLIS, (long) (wantedMillis * TOLERANCE));
     }
 }

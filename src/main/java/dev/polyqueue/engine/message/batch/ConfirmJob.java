@@ -4,7 +4,7 @@ import dev.polyqueue.engine.message.store.Confirmation;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
-/** Records that last attempts were handed to a consumer. The result is false if a locked row was skipped. */
+/** Records that last attempts go to a consumer. The result is false if a locked row was skipped. */
 final class ConfirmJob extends MessageJob<Boolean> {
 
     final boolean fifo;

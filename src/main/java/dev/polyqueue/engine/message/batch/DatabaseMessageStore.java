@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receipt;
@@ -32,6 +33,7 @@ import dev.polyqueue.engine.message.store.PurgeStep;
 import dev.polyqueue.engine.message.store.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.FailureLog;
@@ -69,6 +71,11 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     private static final Executor CONFIRM_PAUSE =
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /** The longest that a consumer waits for a confirmation, however long its visibility timeout is. */
+    private static final long MAX_CONFIRM_WAIT_MILLIS = 3_000;
+
+    private static final CompletableFuture<?> NOTHING_TO_CONFIRM = CompletableFuture.completedFuture(null);
 
     private final MessageWriter writer;
     private final StandardMessageProcessor standard;
@@ -190,7 +197,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public void confirm(Queue queue, List<Delivery> deliveries) {
+    public CompletableFuture<?> confirm(Queue queue, List<Delivery> deliveries, long spareMillis) {
         List<Confirmation> confirmations = new ArrayList<>(0);
         for (Delivery delivery : deliveries) {
             ClaimTrace trace = delivery.trace();
@@ -198,15 +205,27 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
                 confirmations.add(new Confirmation(delivery.receipt(), trace.changeId()));
             }
         }
-        if (!confirmations.isEmpty()) {
-            CompletableFuture<?> confirmed = confirmWithRetries(queue, confirmations, CONFIRM_ATTEMPTS)
-                    .whenComplete((done, failure) -> {
-                        if (failure != null || !done) {
-                            confirmations.forEach(each -> unconfirmed.handedOut(each.changeId()));
-                        }
-                    });
-            failures.watch(confirmed, "Cannot confirm a last attempt");
+        if (confirmations.isEmpty()) {
+            return NOTHING_TO_CONFIRM;
         }
+        Reservation waiting = memory.reserve(deliveries.stream()
+                .map(Delivery::message)
+                .mapToLong(
+                        message -> message.body().length + message.attributes().valueBytes())
+                .sum());
+        CompletableFuture<Boolean> confirmed = confirmWithRetries(queue, confirmations, CONFIRM_ATTEMPTS)
+                .whenComplete((done, failure) -> {
+                    if (failure != null || !done) {
+                        confirmations.forEach(each -> unconfirmed.handedOut(each.changeId()));
+                    }
+                });
+        failures.watch(confirmed, "Cannot confirm a last attempt");
+        Clock clock = clocks.of(queue.account()); // if it is frozen, the wait uses up nothing
+        long waitMillis = Math.min(clock.realMillisUntil(clock.now() + spareMillis), MAX_CONFIRM_WAIT_MILLIS);
+        return confirmed
+                .exceptionally(failure -> false)
+                .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
+                .thenRun(waiting::close);
     }
 
     private CompletableFuture<Boolean> confirmWithRetries(

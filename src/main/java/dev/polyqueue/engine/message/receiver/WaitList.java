@@ -113,8 +113,12 @@ final class WaitList {
      */
     private record Claim(List<Receiver> receivers, long tick, long startedAt, long realStart, long visibleSince) {}
 
-    /** A caller of {@link #serve}, which waits for the receivers that were due at a tick. */
-    private record Barrier(long tick, CompletableFuture<Void> passed) {}
+    /**
+     * A caller of {@link #serve}, which waits for the receivers that were due at a tick.
+     *
+     * @param passed completes with {@link #handedOut} when they need no more claims
+     */
+    private record Barrier(long tick, CompletableFuture<CompletableFuture<?>> passed) {}
 
     private final Key key;
     private final Context context;
@@ -127,6 +131,9 @@ final class WaitList {
     private final List<Barrier> barriers = new ArrayList<>(0);
     private volatile Queue queue;
     private @Nullable Claim claim;
+
+    /** Completes when the receivers that have left the list to wait for a confirmation have their answers. */
+    private CompletableFuture<?> handedOut = CompletableFuture.completedFuture(null);
 
     private long ticks;
     private long lastWakeUp;
@@ -219,16 +226,18 @@ final class WaitList {
     /** Starts a claim if a receiver is due and none is running. While the account is paused, it finds nothing. */
     void claimIfDue() {
         List<Barrier> passed;
+        CompletableFuture<?> answered;
         boolean start;
         synchronized (this) {
             if (claim != null) {
                 return; // its end calls this method again
             }
             passed = remove(barriers, this::isPassed);
+            answered = handedOut;
             start = receivers.stream().anyMatch(this::isDue);
             claim = start ? new Claim(List.of(), ticks, clock.now(), realClock.now(), NEVER) : null;
         }
-        passed.forEach(barrier -> barrier.passed.complete(null));
+        passed.forEach(barrier -> barrier.passed.complete(answered));
         if (start) {
             Queue from = queue;
             CompletableFuture<ClaimResult> result = context.isPaused.test(from.account())
@@ -371,9 +380,7 @@ final class WaitList {
      * @return false if the receiver needs another claim
      */
     private boolean answer(Claim ended, Receiver receiver, List<Delivery> deliveries) {
-        if (!deliveries.getFirst().alwaysCounts() && receiver.request.caller().hasGivenUp()) {
-            receiver.answer.complete(List.of());
-        }
+        dismissIfGivenUp(receiver, deliveries);
         if (!receiver.answer.isDone() && (receiver.unreported || isLate(ended, receiver, deliveries))) {
             markWakeUp(release(receiver, deliveries));
             return false;
@@ -383,13 +390,42 @@ final class WaitList {
             deliveredCount += deliveries.size();
         }
         wakeAlarm.setNoLaterThan(deliveries.getFirst().receipt().visibleAt());
-        if (!receiver.answer.isDone() && !receiver.request.isRemembered()) {
-            context.messageStore.confirm(queue, deliveries);
+        if (receiver.answer.isDone() || receiver.request.isRemembered()) {
+            handOut(receiver, deliveries);
+        } else {
+            confirmAndHandOut(ended, receiver, deliveries);
         }
+        return true;
+    }
+
+    /** The next claim does not wait for a confirmation, so that both can share a commit. */
+    private void confirmAndHandOut(Claim ended, Receiver receiver, List<Delivery> deliveries) {
+        long spare = guard.spareMillis(receiver.request.visibilityTimeoutMillis(), lostMillis(ended, deliveries));
+        CompletableFuture<?> confirmed = context.messageStore.confirm(queue, deliveries, spare);
+        if (confirmed.isDone()) {
+            handOut(receiver, deliveries);
+            return;
+        }
+        CompletableFuture<?> answered = confirmed.thenRun(() -> {
+            dismissIfGivenUp(receiver, deliveries);
+            handOut(receiver, deliveries);
+        });
+        failures.watch(answered, "Cannot respond to a receiver");
+        synchronized (this) {
+            handedOut = CompletableFuture.allOf(handedOut, answered.exceptionally(logged -> null));
+        }
+    }
+
+    private static void dismissIfGivenUp(Receiver receiver, List<Delivery> deliveries) {
+        if (!deliveries.getFirst().alwaysCounts() && receiver.request.caller().hasGivenUp()) {
+            receiver.answer.complete(List.of());
+        }
+    }
+
+    private void handOut(Receiver receiver, List<Delivery> deliveries) {
         if (!receiver.answer.complete(deliveries)) {
             release(receiver, deliveries);
         }
-        return true;
     }
 
     private boolean isLate(Claim from, Receiver receiver, List<Delivery> deliveries) {
@@ -539,14 +575,14 @@ final class WaitList {
     // For the test tools and the console
 
     /** Wakes the receivers, and completes when each has the messages that are visible now or is asleep again. */
-    CompletableFuture<Void> serve() {
-        CompletableFuture<Void> passed = new CompletableFuture<>();
+    CompletableFuture<?> serve() {
+        CompletableFuture<CompletableFuture<?>> passed = new CompletableFuture<>();
         synchronized (this) {
             markWakeUp(NEVER);
             barriers.add(new Barrier(ticks, passed));
         }
         claimIfDue();
-        return passed;
+        return passed.thenCompose(answered -> answered);
     }
 
     private boolean isPassed(Barrier barrier) {

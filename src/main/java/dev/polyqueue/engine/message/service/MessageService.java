@@ -258,8 +258,16 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                     boolean gaveUp = receive.caller().hasGivenUp();
                     long lost = stopwatch.getAsLong();
                     if (!gaveUp && !guard.isLate(receive.visibilityTimeoutMillis(), lost)) {
-                        store.confirm(queue, deliveries);
-                        return CompletableFuture.completedFuture(deliveries);
+                        long spare = guard.spareMillis(receive.visibilityTimeoutMillis(), lost);
+                        CompletableFuture<?> confirmed = store.confirm(queue, deliveries, spare);
+                        boolean waits = !confirmed.isDone();
+                        return confirmed.thenApply(ended -> {
+                            if (waits && receive.caller().hasGivenUp()) {
+                                takeBack.run();
+                                return List.<Delivery>of();
+                            }
+                            return deliveries;
+                        });
                     }
                     takeBack.run(); // now, so that it precedes the next claim
                     guard.recordLoss(lost);

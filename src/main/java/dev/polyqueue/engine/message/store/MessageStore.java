@@ -43,10 +43,13 @@ public interface MessageStore {
 
     /**
      * Confirms those of the deliveries that {@linkplain dev.polyqueue.engine.message.ClaimTrace#unconfirmed need it}.
-     * Call it just before they are handed out, and do not wait for the commit, which could stall like the claim's. If
-     * it fails, other servers only move their dead letters later.
+     * Hand them out when the future completes, so that what follows the receive meets neither the confirmation's locks
+     * nor an unconfirmed message. It never fails: without a confirmation, other servers only move dead letters later.
+     *
+     * @param spareMillis how much of the visibility timeout the wait may use up. If the commit stalls, the future
+     *     completes after that time, or after a few seconds at most, and the confirmation goes on
      */
-    void confirm(Queue queue, List<Delivery> deliveries);
+    CompletableFuture<?> confirm(Queue queue, List<Delivery> deliveries, long spareMillis);
 
     /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     CompletableFuture<?> awaitWrites(Queue queue);

@@ -906,6 +906,57 @@ class WaitListTest {
     }
 
     @Nested
+    class Confirmations {
+
+        private final CompletableFuture<Void> confirmed = store.holdConfirmations();
+
+        @Test
+        void theAnswerAndTheTestToolsWaitForAConfirmationButTheNextClaimDoesNot() {
+            send("a");
+            var first = receive(1, 0);
+            store.runClaims();
+            var second = receive(1, 0);
+            CompletableFuture<?> served = receivers.serve(queue.account());
+            store.runClaims();
+            assertThat(bodies(second)).isEmpty();
+            assertThat(first).isNotDone();
+            assertThat(served).isNotDone();
+
+            confirmed.complete(null);
+
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(served).isCompleted();
+        }
+
+        @ParameterizedTest
+        @CsvSource({"30000, 0, 3000", "30000, 1000, 2000", "1000, 250, 0"})
+        void aClaimAndItsConfirmationShareTheTolerance(long timeout, long lost, long spare) {
+            send("a");
+            receive(1, timeout, 0, () -> true);
+            RunningClaim claim = store.beginClaim();
+            clock.pass(lost);
+            claim.succeed();
+
+            assertThat(store.spareTimes()).containsExactly(spare);
+        }
+
+        @Test
+        void aReceiveThatIsCanceledDuringItsConfirmationIsTakenBack() {
+            send("a");
+            var canceled = receive(1, 0);
+            store.runClaims();
+            canceled.cancel(false);
+            confirmed.complete(null);
+
+            var next = receive(1, 0);
+            store.runClaims();
+
+            assertThat(bodies(next)).containsExactly("a");
+            assertThat(next.join().getFirst().receiveCount()).isEqualTo(1);
+        }
+    }
+
+    @Nested
     class Shutdown {
 
         @Test
