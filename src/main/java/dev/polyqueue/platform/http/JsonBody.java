@@ -35,6 +35,10 @@ public final class JsonBody {
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build();
 
+    /** Twice what any valid request has. While it is read, a string takes up to eight bytes for each character. */
+    private static final StreamReadConstraints SHORT_STRINGS =
+            LIMITS.rebuild().maxStringLength(4 << 20).build();
+
     /** Canonicalizing names would collect them all in a table. */
     private static final JsonFactory SCANNERS = JsonFactory.builder()
             .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
@@ -49,10 +53,19 @@ public final class JsonBody {
      * @throws RuntimeException as {@link TreeBudget#reserve}
      */
     public static JsonParser open(byte[] json) {
+        return open(json, LIMITS);
+    }
+
+    /** Like {@link #open(byte[])}, for our own APIs, which owe no vendor's error to a string that is far too long. */
+    static JsonParser openWithShortStrings(byte[] json) {
+        return open(json, SHORT_STRINGS);
+    }
+
+    private static JsonParser open(byte[] json, StreamReadConstraints limits) {
         int punctuation = countPunctuation(json);
         // Each mark accounts for at most two tokens, which spares most requests a second parse
         TreeBudget.reserve(punctuation < MAX_PUNCTUATION ? 2 * punctuation + 1 : countTokens(scan(json)));
-        return factory().build().createParser(ObjectReadContext.empty(), json);
+        return factory().streamReadConstraints(limits).build().createParser(ObjectReadContext.empty(), json);
     }
 
     /** Like {@link #open(byte[])}, with additional features. */

@@ -21,7 +21,7 @@ final class JsonBodyConverter extends JacksonJsonHttpMessageConverter {
     @Override
     public Object read(ResolvableType type, HttpInputMessage message, @Nullable Map<String, Object> hints)
             throws IOException {
-        try (JsonParser parser = JsonBody.open(message.getBody().readAllBytes())) {
+        try (JsonParser parser = JsonBody.openWithShortStrings(message.getBody().readAllBytes())) {
             return getMapper().readValue(parser, getMapper().constructType(type.getType()));
         } catch (JacksonException invalid) {
             throw new HttpMessageNotReadableException("The body is not valid", invalid, message);
