@@ -4206,7 +4206,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: "Values for the templates' parameters and imports, which override the server's"
+          description: "Values for the templates' parameters and imports. The server's own are not used"
       required:
       - files
     QueuePage:

@@ -475,7 +475,7 @@ class ArchitectureTest {
                     "admin.testtools.account.AccountProvisioner",
                     "platform.openapi.Supplement",
                     "provisioning.FileRecord",
-"command.ServerClient",
+                    "command.ServerClient",
                     // Streams with other syntax rules
                     "api.aws.filter.Element",
                     "api.aws.lambda.invoke.ErrorObject")))

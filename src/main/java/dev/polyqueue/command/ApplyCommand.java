@@ -81,7 +81,8 @@ final class ApplyCommand implements Runnable {
             if (lost instanceof RefusedException refused && !refused.isFailure()) {
                 throw refused;
             }
-            throw new CommandException(lost.getMessage() + "\nIt may be applied in part. Run apply again.", lost);
+            throw new CommandException(
+                    lost.getMessage() + "\nIt may or may not have been applied. Run apply again.", lost);
         }
     }
 

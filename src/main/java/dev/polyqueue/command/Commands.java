@@ -38,8 +38,8 @@ public final class Commands {
         CommandLine line = new CommandLine(new Commands())
                 .addSubcommand(new ValidateCommand(new SettingOptions(application), terminal))
                 .addSubcommand(new PlanCommand(terminal))
-.addSubcommand(new ApplyCommand(terminal))
-.addSubcommand(new DatabaseCommand.Backup(new SettingOptions(application), terminal))
+                .addSubcommand(new ApplyCommand(terminal))
+                .addSubcommand(new DatabaseCommand.Backup(new SettingOptions(application), terminal))
                 .addSubcommand(new DatabaseCommand.Restore(new SettingOptions(application), terminal));
         LauncherCommand.addAllTo(line);
         SettingOptions.allowIn(line);
@@ -74,7 +74,8 @@ public final class Commands {
             return "Unexpected argument " + unknown;
         }
         String name = unknown.split("=", 2)[0];
-        Set<String> known = isOption ? command.optionsMap().keySet() : command.subcommands().keySet();
+        Set<String> known =
+                isOption ? command.optionsMap().keySet() : command.subcommands().keySet();
         return (isOption ? "Unknown option " : "Unknown command ")
                 + name
                 + Spelling.suggestion(name, known.stream())

@@ -28,7 +28,7 @@ final class FileArguments {
     @Option(
             names = {"--parameters", "--polyqueue.aws.template-parameters"},
             paramLabel = "<values>",
-            description = "Templates' parameters that override the server's, such as \"Stage=prod Retries=3\". Default:"
+            description = "Templates' parameters, such as \"Stage=prod Retries=3\". Default:"
                     + " POLYQUEUE_AWS_TEMPLATE_PARAMETERS")
     @Nullable
     String parameters;
@@ -82,11 +82,14 @@ final class FileArguments {
         }
         GenericApplicationContext context = new GenericApplicationContext();
         QueueFiles.select(files, context.getEnvironment());
-        return ElasticMqConfiguration.apply(context, warning -> terminal.error("Warning: " + warning)).entrySet().stream()
+        return ElasticMqConfiguration.apply(context, warning -> terminal.error("Warning: " + warning))
+                .entrySet()
+                .stream()
                 .map(converted -> new SentFile(
                         converted.getKey(),
                         first.orElseThrow().givenName(),
-                        JsonMapper.shared().writeValueAsString(converted.getValue().plain())))
+                        JsonMapper.shared()
+                                .writeValueAsString(converted.getValue().plain())))
                 .toList();
     }
 

@@ -23,7 +23,9 @@ final class PlanText {
                 .forEach(file -> lines.add((file.name() == null ? file.path() : "The name " + file.name())
                         + " is new to this server, so nothing is removed for it."));
         for (Step step : plan.steps()) {
-            lines.add(heading(step.action()) + step.object() + (step.location() == null ? "" : " (" + step.location() + ")"));
+            lines.add(heading(step.action())
+                    + step.object()
+                    + (step.location() == null ? "" : " (" + step.location() + ")"));
             details(step).forEach(detail -> lines.add(INDENT + detail));
         }
         plan.warnings().forEach(warning -> lines.add("Warning: " + warning));

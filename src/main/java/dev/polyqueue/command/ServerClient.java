@@ -97,8 +97,10 @@ record ServerClient(URI url, @Nullable String authorization) {
                     : url + " has refused the user name or password";
         }
         InputStream body = connection.getErrorStream();
-        Optional<String> detail = body == null ? Optional.empty() : read(body, Refusal.class).map(Refusal::detail);
-        return url + " has answered with status " + status + detail.map(": "::concat).orElse("");
+        Optional<String> detail =
+                body == null ? Optional.empty() : read(body, Refusal.class).map(Refusal::detail);
+        return url + " has answered with status " + status
+                + detail.map(": "::concat).orElse("");
     }
 
     /** Empty if the body is not such JSON, as when a proxy has answered. */

@@ -54,13 +54,17 @@ final class ServerOptions {
                 server,
                 orVariable(user, "POLYQUEUE_USER")
                         .map(name -> name + ":" + password(name))
-                        .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
+                        .map(login ->
+                                "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
                         .orElse(null));
     }
 
     /** Prints the result for {@code --json}. It is ASCII, so that no text in it can control the terminal. */
     void printJson(Object result) {
-        terminal.print(JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(result));
+        terminal.print(JsonMapper.shared()
+                .writer()
+                .with(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .writeValueAsString(result));
     }
 
     private Optional<String> orVariable(@Nullable String option, String variable) {
@@ -70,7 +74,8 @@ final class ServerOptions {
     /** An invalid URL is not repeated, because it may contain a password. */
     private static URI server(String text) {
         HttpAddress address = HttpAddress.of(text.replaceFirst("/+$", ""))
-                .filter(found -> found.url().getRawQuery() == null && found.url().getRawFragment() == null)
+                .filter(found ->
+                        found.url().getRawQuery() == null && found.url().getRawFragment() == null)
                 .orElseThrow(() -> new CommandException("The server's URL must be like https://queues.example.com"));
         if (address.hasUserInfo()) {
             throw new CommandException("The server's URL must not contain a login. Use --user and POLYQUEUE_PASSWORD");

@@ -35,9 +35,7 @@ record Terminal(
                 new PrintWriter(System.out, true, System.out.charset()),
                 new PrintWriter(System.err, true, System.err.charset()),
                 System.getenv(),
-                console == null || !console.isTerminal()
-                        ? null
-                        : (question, isSecret) -> ask(console, question, isSecret));
+                console == null ? null : (question, isSecret) -> ask(console, question, isSecret));
     }
 
     private static @Nullable String ask(Console console, String question, boolean isSecret) {

@@ -26,7 +26,10 @@ final class ValidateCommand implements Runnable {
 
     private static final String KEYS_FILE = "polyqueue.keys-file";
 
-    @Parameters(arity = "0..*", paramLabel = "<file>", description = "A queue file, template, cdk.out directory or keys file")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "<file>",
+            description = "A queue file, template, cdk.out directory or keys file")
     List<String> files = new ArrayList<>();
 
     @Mixin
@@ -50,14 +53,18 @@ final class ValidateCommand implements Runnable {
         }
         try (GenericApplicationContext context = settings.load()) {
             FileArguments.checkReadable(files);
-            Set<String> keysFiles = files.stream().filter(KeysFile::isOne).collect(Collectors.toCollection(LinkedHashSet::new));
-            checkQueueFiles(files.stream().filter(file -> !keysFiles.contains(file)).toList(), context);
+            Set<String> keysFiles =
+                    files.stream().filter(KeysFile::isOne).collect(Collectors.toCollection(LinkedHashSet::new));
+            checkQueueFiles(
+                    files.stream().filter(file -> !keysFiles.contains(file)).toList(), context);
             if (hasKeysOption) {
                 keysFiles.add(context.getEnvironment().getRequiredProperty(KEYS_FILE));
             }
             keysFiles.forEach(file -> FileFormats.keysFile().check(file, context.getEnvironment()));
             terminal.print("No errors in "
-                    + Stream.concat(files.stream(), keysFiles.stream()).distinct().collect(Collectors.joining(", ")));
+                    + Stream.concat(files.stream(), keysFiles.stream())
+                            .distinct()
+                            .collect(Collectors.joining(", ")));
         } catch (InvalidSettingException e) {
             throw new CommandException(e.sentence().replaceFirst("^polyqueue\\.(queues|keys-file): ", ""), e);
         }

@@ -96,6 +96,11 @@ public final class DeclaredQueues {
         }
     }
 
+    /** A reader for files whose sender must not learn the server's template parameters, which may be secrets. */
+    DeclaredQueues withoutServerValues() {
+        return new DeclaredQueues(apis, templates.withoutServerValues(), List.of(), environment, beans);
+    }
+
     /** Reads the server's queue files. */
     public Contents ofServer(AccountMapping accounts) {
         Problems problems = new Problems();
@@ -144,7 +149,8 @@ public final class DeclaredQueues {
         }
         Contents declared = read(given.contents(), Map.of(), AccountMapping.AS_DECLARED, problems);
         problems.throwIfAny(QueueFiles.SETTING, given.describe());
-        FileApplier applier = new FileApplier(apis, given, declared, engine(), null); // the server has just been emptied
+        FileApplier applier =
+                new FileApplier(apis, given, declared, engine(), null); // the server has just been emptied
         beans.getBean(DefinitionLimit.class).exempting(() -> applier.apply(step -> {}));
         leaseFiles = given.contents();
         serverResources = newCache();
@@ -192,7 +198,9 @@ public final class DeclaredQueues {
     /** Reads queue files and runs the checks that need no database. Mistakes are added to the problems. */
     Contents read(List<Value> files, Map<String, String> parameters, AccountMapping accounts, Problems problems) {
         List<Converted> converted = templates.convert(files, parameters, environment, accounts, problems);
-        List<String> keys = Stream.concat(Stream.of(Source.NAME_KEY), apis.stream().map(ApiSection::key)).toList();
+        List<String> keys = Stream.concat(
+                        Stream.of(Source.NAME_KEY), apis.stream().map(ApiSection::key))
+                .toList();
         List<Section> sections = converted.stream()
                 .map(file -> new Section(file.queueFile(), "the file", keys, problems))
                 .toList();
@@ -222,7 +230,14 @@ public final class DeclaredQueues {
      */
     public void apply(List<Declarations> declared) {
         throwIfAny(FileCheck.run(declared, engine(), FileChanges.UNRECORDED).problems());
-        apply(declared, List.of(), new Reconciler(FileChanges.UNRECORDED, false, step -> log.atLevel(step.changesServer() ? Level.DEBUG : Level.WARN).log(step::sentence)));
+        apply(
+                declared,
+                List.of(),
+                new Reconciler(
+                        FileChanges.UNRECORDED,
+                        false,
+                        step -> log.atLevel(step.changesServer() ? Level.DEBUG : Level.WARN)
+                                .log(step::sentence)));
     }
 
     /**

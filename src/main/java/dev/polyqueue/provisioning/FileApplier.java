@@ -66,7 +66,9 @@ final class FileApplier {
     }
 
     private Optional<String> titleOf(DeclarationId id) {
-        return titleFinders.stream().flatMap(finder -> finder.apply(id).stream()).findFirst();
+        return titleFinders.stream()
+                .flatMap(finder -> finder.apply(id).stream())
+                .findFirst();
     }
 
     /** A subscription that stays only gets copies, but a trigger that stays would compete with its successor. */
@@ -83,7 +85,8 @@ final class FileApplier {
                     .forEach(each -> check.problems()
                             .add(
                                     each.location(),
-                                    "this trigger may be meant to replace the " + titleOf(left).orElseThrow()
+                                    "this trigger may be meant to replace the "
+                                            + titleOf(left).orElseThrow()
                                             + ", or that may be another application's: a file without a name declared"
                                             + " it at this path. If this is an edit, first use the earlier file once"
                                             + " with a name, such as \"name: shop\", or delete that trigger. Otherwise,"
@@ -116,12 +119,36 @@ final class FileApplier {
      * @throws dev.polyqueue.platform.settings.InvalidSettingException if the files conflict with the server
      */
     Plan apply(Consumer<Step> listener) {
+        Plan done = change(listener.andThen(FileApplier::logStep));
+        logSummary(done);
+        return done;
+    }
+
+    /** Like {@link #apply}, but a failure changes nothing. The listener gets the steps once all are committed. */
+    Plan applyAtomically(Consumer<Step> listener) {
+        List<Plan> attempts = new ArrayList<>();
+        engine.beans()
+                .getBean(FunctionService.class)
+                .asOneChange(() -> records().atomically(() -> attempts.add(change(_ -> {}))));
+        Plan done = attempts.getLast();
+        done.steps().forEach(listener.andThen(FileApplier::logStep));
+        logSummary(done);
+        return done;
+    }
+
+    private Plan change(Consumer<Step> listener) {
         throwIfRefused();
         save(changes.recordsBefore());
-        Plan done = reconcile(false, listener.andThen(step -> {
-            log.atLevel(step.changesServer() ? Level.INFO : Level.WARN).log("{}", step.sentence());
-        }));
+        Plan done = reconcile(false, listener);
         save(changes.recordsAfter());
+        return done;
+    }
+
+    private static void logStep(Step step) {
+        log.atLevel(step.changesServer() ? Level.INFO : Level.WARN).log("{}", step.sentence());
+    }
+
+    private void logSummary(Plan done) {
         contents.templates().forEach(template -> log.info("{}", template.summary()));
         done.warnings().forEach(warning -> log.warn("{}", warning));
         long removed = done.count(Action.REMOVE);
@@ -132,7 +159,6 @@ final class FileApplier {
                 done.count(Action.CHANGE),
                 done.unchanged(),
                 removed == 0 ? "" : ", " + removed + " removed");
-        return done;
     }
 
     private void save(List<FileRecord> records) {
@@ -173,8 +199,10 @@ final class FileApplier {
             if (match.outdated() != null) {
                 steps.add(Step.leave(
                         file,
-                        file + " is outdated, because " + match.outdated() + ". This server has changed nothing for"
-                                + " it. Give the server the current file, or return to this one with the apply command"));
+                        file + " is outdated, because " + match.outdated()
+                                + ". This server has changed nothing for"
+                                + " it. Give the server the current file, or return to this one with the apply"
+                                + " command"));
             }
         }
         changes.waitingFiles()

@@ -49,6 +49,9 @@ public final class FileChanges {
     /** The files with which a start returns to an earlier version, although nobody may have decided that. */
     private final List<LoadedFile> returned;
 
+    /** The records whose other versions no start may return to, even when the servers with this one are down. */
+    private final Set<UUID> retiring;
+
     /**
      * @param records with the most recently applied file first
      * @param exists tells whether a subscription or trigger exists
@@ -64,14 +67,27 @@ public final class FileChanges {
         this.all = new RecordFinder(LoadedFile.allOf(given, declared), records, occasion, exists).matchAll();
         this.files = all.stream().filter(match -> match.outdated() == null).toList();
         Set<UUID> own = files.stream().map(match -> match.previous().id()).collect(Collectors.toSet());
-        this.others = records.stream().filter(record -> !own.contains(record.id())).toList();
+        this.others =
+                records.stream().filter(record -> !own.contains(record.id())).toList();
         findLeftovers(exists);
         this.returned = files.stream()
-                .filter(match -> occasion.isStart() && match.previous().hasHad(match.file().version()) && differs(match))
+                .filter(match -> occasion.isStart()
+                        && match.previous().hasHad(match.file().version())
+                        && differs(match))
                 .map(Match::file)
                 .toList();
+        this.retiring = files.stream()
+                .filter(match -> !occasion.isStart() || isRollout(match))
+                .map(match -> match.previous().id())
+                .collect(Collectors.toSet());
         List<String> missing = given.missing().stream().map(Source::absolute).toList();
         this.isOptionalFileGone = others.stream().anyMatch(record -> missing.contains(record.path()));
+    }
+
+    private boolean isRollout(Match match) {
+        FileRecord record = match.previous();
+        return !record.isAtVersion(match.file().version())
+                && occasion.runsAny(record, record.content().versions());
     }
 
     /**
@@ -81,7 +97,8 @@ public final class FileChanges {
     private void findLeftovers(Predicate<DeclarationId> exists) {
         Map<FileRecord, LoadedFile> doubtful = new IdentityHashMap<>();
         for (FileRecord record : others) {
-            if (record.name() == null && all.stream().noneMatch(match -> match.previous().id().equals(record.id()))) {
+            if (record.name() == null
+                    && all.stream().noneMatch(match -> match.previous().id().equals(record.id()))) {
                 files.stream()
                         .map(Match::file)
                         .filter(file -> file.liesAt(record))
@@ -97,7 +114,8 @@ public final class FileChanges {
                 continue;
             }
             List<DeclarationId> left = record.ids()
-                    .filter(id -> id.isRemovable() && !isDeclared(id) && previous().noneMatch(mine -> mine.has(id)))
+                    .filter(id ->
+                            id.isRemovable() && !isDeclared(id) && previous().noneMatch(mine -> mine.has(id)))
                     .filter(id -> certain.stream().noneMatch(other -> other.has(id)))
                     .filter(exists)
                     .toList();
@@ -229,7 +247,10 @@ public final class FileChanges {
      * whichever version of the files it has.
      */
     List<FileRecord> recordsBefore() {
-        return files.stream().filter(FileChanges::differs).map(this::recordBefore).toList();
+        return files.stream()
+                .filter(FileChanges::differs)
+                .map(this::recordBefore)
+                .toList();
     }
 
     private static boolean differs(Match match) {
@@ -262,7 +283,12 @@ public final class FileChanges {
                         || !match.file().declarations().isEmpty()
                         || !match.previous().version().isEmpty()
                         || match.previous().ids().findAny().isPresent())
-                .map(match -> record(match, match.previous().finished(match.file(), !occasion.isStart())))
+                .map(match -> record(
+                        match,
+                        match.previous()
+                                .finished(
+                                        match.file(),
+                                        retiring.contains(match.previous().id()))))
                 .toList();
     }
 

@@ -51,8 +51,9 @@ public final class FileCheck {
 
     /** One line for each name that may be a mistake. */
     List<String> warnings() {
-        List<String> subscribed =
-                engine == null ? undeclared.misspelled() : undeclared.missing(key -> queue(key).isPresent());
+        List<String> subscribed = engine == null
+                ? undeclared.misspelled()
+                : undeclared.missing(key -> queue(key).isPresent());
         return Stream.concat(warnings.lines().stream(), subscribed.stream()).toList();
     }
 

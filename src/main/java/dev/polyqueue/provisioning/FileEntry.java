@@ -21,7 +21,7 @@ public final class FileEntry {
     private static final JsonMapper PASCAL_CASE = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-.changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
+            .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
             .build();
 
     /** Depends only on the content, so the order in which objects were created does not show. */

@@ -35,7 +35,7 @@ public final class FilePlanner {
 
     FilePlanner(List<ApiSection> apis, DeclaredQueues reader, BeanFactory beans) {
         this.apis = apis;
-        this.reader = reader;
+        this.reader = reader.withoutServerValues();
         this.beans = beans;
     }
 
@@ -54,7 +54,7 @@ public final class FilePlanner {
      * Applies the files, and waits until all servers obey.
      *
      * @param planId the plan that the user has seen
-     * @param listener gets each step as soon as it is done
+     * @param listener gets each step, once all are done
      * @throws InvalidRequestException if the plan is impossible, or is no longer that one
      */
     public Plan apply(Upload upload, Map<String, String> names, String planId, Consumer<Step> listener) {
@@ -75,11 +75,11 @@ public final class FilePlanner {
                         "The files or the server have changed since the plan was made, so nothing was applied");
             }
             try {
-                return run.apply(listener);
+                return run.applyAtomically(listener);
             } catch (InvalidSettingException concurrent) {
-                throw partlyApplied(QueueFiles.withoutSetting(concurrent));
+                throw notApplied(QueueFiles.withoutSetting(concurrent));
             } catch (DefinitionLimitException full) {
-                throw partlyApplied(String.valueOf(full.getMessage()));
+                throw notApplied(String.valueOf(full.getMessage()));
             }
         });
         int silent = beans.getBean(RollCallService.class).call().silent();
@@ -89,16 +89,15 @@ public final class FilePlanner {
                         + " stalled obeys as soon as it runs again");
     }
 
-    private static InvalidRequestException partlyApplied(String reason) {
-        return InvalidRequestException.refused(400, "PartlyApplied", "Only a part was applied. " + reason);
+    private static InvalidRequestException notApplied(String reason) {
+        return new InvalidRequestException("Nothing was applied:\n" + reason);
     }
 
     private static InvalidRequestException impossible(Plan plan) {
         Stream<String> steps = plan.steps().stream()
                 .filter(step -> step.action() == Step.Action.IMPOSSIBLE)
                 .map(Step::sentence);
-        return new InvalidRequestException("Nothing was applied:\n"
-                + Stream.concat(plan.errors().stream(), steps).collect(Collectors.joining("\n")));
+        return notApplied(Stream.concat(plan.errors().stream(), steps).collect(Collectors.joining("\n")));
     }
 
     /** Reads the files. The result compares them with the server as it is then. */
@@ -110,6 +109,7 @@ public final class FilePlanner {
         return () -> {
             EngineServices engine = reader.engine();
             engine.queues().refresh(); // another server may have just changed a cached queue
+            engine.queues().outlines(null); // fills the cache in bulk, which spares a query for each queue
             return new FileApplier(apis, given, contents, engine, Occasion.COMMAND);
         };
     }
@@ -138,7 +138,7 @@ public final class FilePlanner {
             }
             files.putIfAbsent(directories.contains(directoryOf(file)) ? directoryOf(file) : file, name);
         }
-        List<Source> own = beans.getBean(ServerFiles.class).sources();
+        List<Source> own = beans.getBean(ServerFileService.class).sources();
         List<Source> sources = new ArrayList<>();
         files.forEach((file, name) -> sources.add(counterpart(file, files.keySet(), own)
                 .map(server -> new Source(file, name, server.path(), server.relativePath()))
@@ -162,7 +162,10 @@ public final class FilePlanner {
                     .filter(source -> Source.endsWith(source.path(), end))
                     .toList();
             if (alike.size() == 1
-                    && sent.stream().filter(other -> Source.endsWith(other, end)).count() == 1) {
+                    && sent.stream()
+                                    .filter(other -> Source.endsWith(other, end))
+                                    .count()
+                            == 1) {
                 return Optional.of(alike.getFirst());
             }
         }

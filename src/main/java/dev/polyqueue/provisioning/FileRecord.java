@@ -29,7 +29,8 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
      * @param announced the IDs of further objects, which an unfinished run may have created
      * @param versions the digests of the file's versions, with the one that was first seen last at the front
      * @param current the version that was last applied; if it is null, the first of the versions
-     * @param retired the versions that {@code apply} has replaced, to which no start returns; null for none
+     * @param retired the versions that {@code apply} or a rollout has replaced for good; null for none
+     * @param guessed the earlier versions from an {@linkplain #isInherited inherited} record; null for none
      * @param source the digest of what was written in the file; null if no run has finished applying it
      */
     record Content(
@@ -38,12 +39,13 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
             List<String> versions,
             @Nullable String current,
             @Nullable Set<String> retired,
+            @Nullable Set<String> guessed,
             @Nullable String source) {}
 
     /** The record of a file that has never been applied. */
     static FileRecord empty(String path) {
         return new FileRecord(
-                UUID.randomUUID(), null, path, new Content(Map.of(), Set.of(), List.of(), null, null, null));
+                UUID.randomUUID(), null, path, new Content(Map.of(), Set.of(), List.of(), null, null, null, null));
     }
 
     static FileRecord of(AppliedFile stored) {
@@ -98,6 +100,16 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         return content.retired != null && content.retired.contains(version);
     }
 
+    /** Whether a release wrote it whose servers answer no roll call, and took any file at a path for an edit. */
+    boolean isInherited() {
+        return content.current == null && !content.versions.isEmpty();
+    }
+
+    /** Whether one of the versions that it {@link #hasHad} may have been another application's file. */
+    boolean isGuessed(String version) {
+        return isInherited() ? !isAtVersion(version) : content.guessed != null && content.guessed.contains(version);
+    }
+
     /** The versions that were first seen after one that it {@link #hasHad}. */
     List<String> versionsAfter(String version) {
         return content.versions.subList(0, content.versions.indexOf(version));
@@ -110,7 +122,14 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
 
     /** The content while a run is under way. */
     Content unfinished(Map<String, Map<String, String>> declarations, Set<String> announced) {
-        return new Content(declarations, announced, content.versions, content.current, content.retired, content.source);
+        return new Content(
+                declarations,
+                announced,
+                content.versions,
+                content.current,
+                content.retired,
+                content.guessed,
+                content.source);
     }
 
     /** @param retiresOthers whether no start may return to another of the known versions */
@@ -123,6 +142,9 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         Set<String> retired = versions.stream()
                 .filter(version -> !version.equals(file.version()) && (retiresOthers || hasRetired(version)))
                 .collect(Collectors.toSet());
-        return new Content(file.declarations(), Set.of(), versions, file.version(), retired, file.source());
+        Set<String> guessed = versions.stream()
+                .filter(version -> !version.equals(file.version()) && isGuessed(version))
+                .collect(Collectors.toSet());
+        return new Content(file.declarations(), Set.of(), versions, file.version(), retired, guessed, file.source());
     }
 }

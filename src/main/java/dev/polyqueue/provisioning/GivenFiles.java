@@ -34,8 +34,8 @@ record GivenFiles(List<Source> sources, List<String> missing, List<Value> conten
         converted.keySet().forEach(file -> sources.add(Source.local(file, elasticMqName)));
         for (QueueFile file : files) {
             if (file.isElasticMq() && (!converted.isEmpty() || file.isMissingOptional())) {
- continue;
- }
+                continue;
+            }
             if (file.isMissingOptional()) {
                 missing.add(file.name());
             } else {

@@ -27,7 +27,8 @@ import org.springframework.core.env.Environment;
  * @param optional whether the file may be missing
  * @param givenName from {@code name=path}, for a template, which cannot say its own name
  */
-public record QueueFile(String name, Path path, boolean optional, @Nullable String givenName) {
+public record QueueFile(
+        String name, Path path, boolean optional, @Nullable String givenName) {
 
     private static final String OPTIONAL = "optional:";
     private static final String ELASTICMQ = ".conf";
@@ -146,7 +147,8 @@ public record QueueFile(String name, Path path, boolean optional, @Nullable Stri
         }
         return Stream.ofNullable(manifest.parse(problems))
                 .flatMap(parsed -> Stream.concat(
-                        Stream.of(manifest), new CdkManifest(parsed).stacks().map(stack -> child(stack.templateFile()))));
+                        Stream.of(manifest),
+                        new CdkManifest(parsed).stacks().map(stack -> child(stack.templateFile()))));
     }
 
     private QueueFile child(String file) {

@@ -45,8 +45,8 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     public void initialize(GenericApplicationContext context) {
         Problems problems = new Problems();
         GivenFiles given = read(context.getEnvironment(), problems);
-        DeclaredQueues queues =
-                new DeclaredQueues(apis, templates, given.contents(), context.getEnvironment(), context.getBeanFactory());
+        DeclaredQueues queues = new DeclaredQueues(
+                apis, templates, given.contents(), context.getEnvironment(), context.getBeanFactory());
         context.registerBean(DeclaredQueues.class, () -> queues);
         context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
         context.registerBean(FilePlanner.class, () -> new FilePlanner(apis, queues, context));
@@ -56,8 +56,10 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
             context.registerBean(
                     BEAN,
                     BeforeWebServer.class,
-                    () -> new BeforeWebServer(
-                            () -> context.getBean(ServerFiles.class).start(given, occasion -> new FileApplier(apis, given, declared, queues.engine(), occasion))));
+                    () -> new BeforeWebServer(() -> context.getBean(ServerFileService.class)
+                            .start(
+                                    given,
+                                    occasion -> new FileApplier(apis, given, declared, queues.engine(), occasion))));
         }
     }
 

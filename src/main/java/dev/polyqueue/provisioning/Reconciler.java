@@ -88,8 +88,7 @@ public final class Reconciler {
             changesByKey.forEach((key, change) -> {
                 D after = change.apply(definition);
                 if (!after.equals(definition)) {
-                    differences.add(
-                            Difference.between(key, valueOf.apply(definition, key), valueOf.apply(after, key)));
+                    differences.add(Difference.between(key, valueOf.apply(definition, key), valueOf.apply(after, key)));
                 }
             });
             return differences;
@@ -206,7 +205,8 @@ public final class Reconciler {
                             applied.stream().flatMap(difference -> Losses.of(declared.id(), difference).stream()))
                     .distinct()
                     .collect(Collectors.joining("; "));
-            listener.accept(Step.of(Action.CHANGE, declared, applied).losing(isPlan && !losses.isEmpty() ? losses : null));
+            listener.accept(
+                    Step.of(Action.CHANGE, declared, applied).losing(isPlan && !losses.isEmpty() ? losses : null));
         }
         if (changes.isRecorded()) {
             List<Difference> drift = remaining.apply(Edits.all(declared));

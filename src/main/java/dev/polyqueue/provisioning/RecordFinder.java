@@ -31,8 +31,7 @@ final class RecordFinder {
      * @param records with the most recently applied file first
      * @param exists tells whether a subscription or trigger exists
      */
-    RecordFinder(
-            List<LoadedFile> files, List<FileRecord> records, Occasion occasion, Predicate<DeclarationId> exists) {
+    RecordFinder(List<LoadedFile> files, List<FileRecord> records, Occasion occasion, Predicate<DeclarationId> exists) {
         this.files = files;
         this.unclaimed = new ArrayList<>(records);
         this.occasion = occasion;
@@ -73,6 +72,7 @@ final class RecordFinder {
         // A server may still have the file from before it was named
         List<FileRecord> known = atPath(file)
                 .filter(record -> record.hasHad(file.version()) && (record.name() == null || occasion.isStart()))
+                .filter(record -> !record.isGuessed(file.version()) || !looksLikeAnotherApplication(file, record))
                 .filter(record -> files.stream()
                         .noneMatch(other -> record.name() != null
                                 && record.name().equals(other.origin().name())))
@@ -101,12 +101,19 @@ final class RecordFinder {
             return Optional.empty();
         }
         if (record.hasRetired(version)) {
-            return Optional.of("apply has replaced this version");
+            return Optional.of("apply or a rollout has replaced it with a later version");
         }
         if (file.origin().name() == null && record.name() != null) {
             return Optional.of("a later version has the name " + record.name());
         }
-        return occasion.runsAny(record, record.versionsAfter(version))
+        if (record.isInherited()) {
+            return Optional.of("a server of an earlier release has started with a later version, and may still run");
+        }
+        List<String> later = record.versionsAfter(version);
+        // Only a server that is alone goes back. Beside others, the one with the later version may just be restarting
+        return occasion.runsAny(
+                        record,
+                        later.contains(record.version()) ? record.content().versions() : later)
                 ? Optional.of("another server has started with a later version")
                 : Optional.empty();
     }
@@ -115,12 +122,13 @@ final class RecordFinder {
     private Optional<FileRecord> edited(LoadedFile file) {
         List<FileRecord> all =
                 atPath(file).filter(record -> record.name() == null).toList();
-        List<FileRecord> candidates = all.stream()
+        List<FileRecord> related = all.stream()
                 .filter(record -> isRelated(file, record) && !isReplaced(record, all.getFirst()))
-                .filter(record -> !mayBeAnotherApplication(file, record))
                 .toList();
-        return candidates.stream()
-                .filter(record -> candidates.stream().allMatch(other -> dropped(record).allMatch(other::has)))
+        return related.stream()
+                .filter(record ->
+                        related.stream().allMatch(other -> dropped(record).allMatch(other::has)))
+                .filter(record -> !mayBeAnotherApplication(file, record))
                 .findFirst()
                 .or(() -> all.stream()
                         .filter(record -> record.ids().findAny().isEmpty())
@@ -142,26 +150,50 @@ final class RecordFinder {
         return record.ids().filter(id -> id.isRemovable() && !declared.contains(id));
     }
 
-    /** Whether the file would remove something, and differs from the record as two applications' files would. */
+    /** Whether the file would remove something, and the server cannot tell that this is meant. */
     private boolean mayBeAnotherApplication(LoadedFile file, FileRecord record) {
+        if (looksLikeAnotherApplication(file, record)) {
+            return true;
+        }
+        if (dropped(record).findAny().isEmpty()) {
+            return false;
+        }
+        // The path of a sent file proves nothing, and another directory's only if a trigger moves
+        boolean isLocated = occasion.isStart()
+                && (record.path().equals(file.origin().path())
+                        || dropped(record).anyMatch(id -> isMoved(file, record, id)));
+        return !isLocated
+                || (!atRisk(file, record).isEmpty()
+                        && (record.isInherited()
+                                || occasion.runsAny(record, record.content().versions())));
+    }
+
+    /** Whether the file would remove something, and differs from the record as two applications' files would. */
+    private boolean looksLikeAnotherApplication(LoadedFile file, FileRecord record) {
         if (file.ids().anyMatch(id -> hasOtherEndpoint(file, record, id))) {
             return true;
         }
-        // Whoever declares a function decides what triggers it
-        List<DeclarationId> atRisk = dropped(record)
-                .filter(id -> id.isSubscription() || !declared.contains(id.function()))
-                .toList();
-        if (atRisk.isEmpty()) {
-            return false;
-        }
+        List<DeclarationId> atRisk = atRisk(file, record);
         Set<DeclarationId> added = file.ids().filter(id -> !record.has(id)).collect(Collectors.toSet());
         Set<DeclarationId> extended = added.stream().map(DeclarationId::root).collect(Collectors.toSet());
         boolean hasOtherConsumer = atRisk.stream().anyMatch(id -> extended.contains(id.root()));
         boolean hasOtherObjects =
                 !added.isEmpty() && record.ids().anyMatch(id -> !id.isChild() && !declared.contains(id));
-        return hasOtherConsumer
-                || hasOtherObjects
-                || occasion.runsAny(record, record.content().versions());
+        return hasOtherConsumer || (hasOtherObjects && !atRisk.isEmpty());
+    }
+
+    private List<DeclarationId> atRisk(LoadedFile file, FileRecord record) {
+        return dropped(record).filter(id -> !isMoved(file, record, id)).toList();
+    }
+
+    /** Whether a dropped trigger's function is still declared, and gets a new trigger from the file. */
+    private boolean isMoved(LoadedFile file, FileRecord record, DeclarationId dropped) {
+        return dropped.isTrigger()
+                && declared.contains(dropped.function())
+                && file.ids()
+                        .anyMatch(id -> id.isTrigger()
+                                && !record.has(id)
+                                && id.function().equals(dropped.function()));
     }
 
     private static boolean hasOtherEndpoint(LoadedFile file, FileRecord record, DeclarationId id) {

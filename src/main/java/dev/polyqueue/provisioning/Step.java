@@ -68,7 +68,8 @@ public record Step(
         return switch (action) {
             case CREATE -> "Created " + object + where;
             case CHANGE -> "Changed " + object + ": " + join(Difference::asChange) + where;
-            case REMOVE -> "Removed " + object + (reason == null ? ", which is no longer declared" : ", because " + reason);
+            case REMOVE ->
+                "Removed " + object + (reason == null ? ", which is no longer declared" : ", because " + reason);
             case KEEP, IMPOSSIBLE -> object + " differs from its declaration: " + explanation() + where;
             case LEAVE -> explanation();
         };

@@ -165,8 +165,9 @@ public record SubscriptionReconciler(
     /** Tells what removing a subscription would lose. Only a plan counts the pending pushes. */
     private static Function<Subscription, @Nullable String> losses(
             TopicService topics, Optional<Topic> topic, Reconciler reconciler) {
-        Supplier<Map<Long, Integer>> pending = SingletonSupplier.of(() -> topic.map(topics::waiting).orElse(List.of()).stream()
-                .collect(Collectors.toMap(WaitingPushes::subscriptionId, WaitingPushes::messages)));
+        Supplier<Map<Long, Integer>> pending =
+                SingletonSupplier.of(() -> topic.map(topics::waiting).orElse(List.of()).stream()
+                        .collect(Collectors.toMap(WaitingPushes::subscriptionId, WaitingPushes::messages)));
         return subscription ->
                 reconciler.isPlan() ? Losses.ofSubscription(pending.get().getOrDefault(subscription.id(), 0)) : null;
     }

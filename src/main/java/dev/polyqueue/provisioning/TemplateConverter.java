@@ -24,6 +24,9 @@ public interface TemplateConverter {
             AccountMapping accounts,
             Problems problems);
 
+    /** Returns a converter that uses no parameters from the settings, and refuses a template that would take one. */
+    TemplateConverter withoutServerValues();
+
     /** A subscription, identified by where it is declared, and the name of its queue or dead-letter queue. */
     record QueueRoute(Location subscription, String queue) {}
 

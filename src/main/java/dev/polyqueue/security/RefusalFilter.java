@@ -79,7 +79,8 @@ abstract class RefusalFilter extends OncePerRequestFilter {
 
         @Override
         boolean refuses(HttpServletRequest request) {
-            return AdminRoutes.WRITES.matches(request) && (AdminRoutes.CONSOLE.matches(request) || AdminRoutes.TEST_TOOLS.matches(request));
+            return AdminRoutes.WRITES.matches(request)
+                    && (AdminRoutes.CONSOLE.matches(request) || AdminRoutes.TEST_TOOLS.matches(request));
         }
     }
 }

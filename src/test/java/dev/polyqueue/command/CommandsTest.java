@@ -28,10 +28,14 @@ class CommandsTest {
             --password=hunter2                  | Unknown option --password
             --user=me                           | There is no password for me
             """)
-    void aPasswordIsNeitherTakenFromAnArgumentNorRepeated(String option, String reason, @TempDir Path folder) throws IOException {
+    void aPasswordIsNeitherTakenFromAnArgumentNorRepeated(String option, String reason, @TempDir Path folder)
+            throws IOException {
         Path file = Files.writeString(folder.resolve("q.yaml"), "{}");
 
-        assertThat(CommandRun.of(Map.of("POLYQUEUE_URL", "http://localhost:9"), null, "plan", file, option).expect(1)).contains(reason).doesNotContain("hunter2");
+        assertThat(CommandRun.of(Map.of("POLYQUEUE_URL", "http://localhost:9"), null, "plan", file, option)
+                        .expect(1))
+                .contains(reason)
+                .doesNotContain("hunter2");
     }
 
     @ParameterizedTest

@@ -250,10 +250,14 @@ class DeclaredQueuesIT {
                 .contains("OCI queue billing differs from its declaration: visibilityInSeconds is 7 instead of 45.")
                 .contains(
                         "OCI queue billing differs from its declaration: retentionInSeconds is 3600 and cannot be changed to 7200;")
-                .contains("Changed OCI consumer group large sums in billing: deadLetterQueueDeliveryCount 2 -> 3 (" + second)
+                .contains("Changed OCI consumer group large sums in billing: deadLetterQueueDeliveryCount 2 -> 3 ("
+                        + second)
                 .contains("Changed SNS topic events: DisplayName Shop -> Store (" + second)
-                .contains(":000000000000:orders (sqs) to events: FilterPolicy {\"kind\":[\"order\"]} -> {\"kind\":[\"refund\"]} (" + second)
-                .contains("Changed Lambda function billing: endpoint http://localhost:9000/2015-03-31/functions/function/invocations -> http://localhost:9001/")
+                .contains(
+                        ":000000000000:orders (sqs) to events: FilterPolicy {\"kind\":[\"order\"]} -> {\"kind\":[\"refund\"]} ("
+                                + second)
+                .contains(
+                        "Changed Lambda function billing: endpoint http://localhost:9000/2015-03-31/functions/function/invocations -> http://localhost:9001/")
                 .contains("Changed trigger from invoices to billing: FilterCriteria {\"Filters\":[{\"Pattern\":")
                 .contains("Changed MNS queue mails: PollingWaitSeconds 10 -> 11 (" + second)
                 .contains("Changed MNS subscription to-mails to news: FilterTag urgent -> calm (" + second)

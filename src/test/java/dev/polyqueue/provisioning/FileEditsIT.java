@@ -400,7 +400,8 @@ class FileEditsIT extends RestartFixture {
         sqs.setQueueAttributes(queue ->
                 queue.queueUrl(url("a")).attributes(Map.of(QueueAttributeName.MESSAGE_RETENTION_PERIOD, "3600")));
 
-        assertThat(startWith("shop=" + file("moved.yaml", template.formatted("", "B")))).contains("2 created, 1 changed", "2 removed");
+        assertThat(startWith("shop=" + file("moved.yaml", template.formatted("", "B"))))
+                .contains("2 created, 1 changed", "2 removed");
 
         assertThat(state()).contains("Period: 3600", "queue: b").doesNotContain("DelaySeconds", "queue: a");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.command.CommandRun;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -33,7 +34,8 @@ class FileNamesIT extends RestartFixture {
             lambda: {functions: [{name: %2$s, triggers: [{queue: %1$s}]}]}
             """;
 
-    private static final String MAIN = "sqs: {queues: [{name: a}]}\nsns: {topics: [{name: t, subscriptions: [{queue: a}]}]}\n";
+    private static final String MAIN =
+            "sqs: {queues: [{name: a}]}\nsns: {topics: [{name: t, subscriptions: [{queue: a}]}]}\n";
 
     private static final String BRANCH = """
             sqs: {queues: [{name: a, DelaySeconds: 5}, {name: b}]}
@@ -78,7 +80,8 @@ class FileNamesIT extends RestartFixture {
             String[] both = {consumer.replace("X", "a"), consumer.replace("X", "b")};
             start(file.replace("NAME", name).replace("X", "a"));
             for (String application : List.of("b", "a", "b")) {
-                assertThat(start(file.replace("NAME", name).replace("X", application))).doesNotContain("Removed");
+                assertThat(start(file.replace("NAME", name).replace("X", application)))
+                        .doesNotContain("Removed");
                 assertThat(state()).contains(both);
             }
             assertThat(problems()).hasSize(name.isEmpty() ? 1 : 0);
@@ -173,6 +176,17 @@ class FileNamesIT extends RestartFixture {
     }
 
     @Test
+    void anotherDirectorysFileThatDeclaresTheFunctionLeavesItsTrigger() throws IOException {
+        Path directory = Files.createTempDirectory(Path.of("target"), "application");
+        startWith(QueueFileFixture.file(directory, "queues.yaml", TRIGGER.formatted("a", "f")));
+        server.database().jdbc().update("UPDATE applied_file SET path = '/other' || path");
+
+        startWith(QueueFileFixture.file(directory, "queues.yaml", "lambda: {functions: [{name: f}]}"));
+
+        assertThat(state()).contains("queue: a");
+    }
+
+    @Test
     void aValueThatCannotChangeIsAProblemUntilItIsResolved() {
         String file = "mns: {queues: [{name: q, QueueType: %s}]}";
         start(file.formatted("normal"));
@@ -190,20 +204,101 @@ class FileNamesIT extends RestartFixture {
         String other = "mns: {topics: [{name: t, subscriptions: [{name: s, Endpoint: 'mail:x'}]}]}";
         start(other);
         start(BRANCH.replace("Seconds: 5", "Seconds: 7")); // as if by hand
-        forgetRecords();
-        for (String content : Files.readAllLines(Path.of("src/test/resources/applied-files-1276bc25.jsonl"))) {
-            server.database().jdbc().update(
-                    "INSERT INTO applied_file (id, path, content, applied_at) VALUES (gen_random_uuid(), ?, ?, 1)",
-                    folder.resolve("q.yaml").toString(),
-                    content);
-        }
+        inheritRecords(folder.resolve("q.yaml"));
         String before = state();
 
-        assertThat(start(other) + start(BRANCH) + start(NAMED + BRANCH)).doesNotContain("Removed", "Changed", "Created");
+        assertThat(start(other) + start(BRANCH) + start(NAMED + BRANCH))
+                .doesNotContain("Removed", "Changed", "Created");
         assertThat(state()).isEqualTo(before);
 
         assertThat(start(NAMED + MAIN)).contains("1 changed", "2 removed");
         assertThat(state()).contains("mail:x");
+    }
+
+    /** Replaces the records with those of 1276bc25. */
+    private void inheritRecords(Path path) throws IOException {
+        forgetRecords();
+        for (String content : Files.readAllLines(Path.of("src/test/resources/applied-files-1276bc25.jsonl"))) {
+            server.database()
+                    .jdbc()
+                    .update(
+                            "INSERT INTO applied_file (id, path, content, applied_at)"
+                                    + " VALUES (gen_random_uuid(), ?, ?, 1)",
+                            path.toString(),
+                            content);
+        }
+    }
+
+    @Test
+    void serversOfAnEarlierBuildMayStillRunSoNeitherAnOldNorANewVersionRemovesAnything() throws IOException {
+        start(BRANCH);
+        String before = state();
+        inheritRecords(folder.resolve("q.yaml"));
+
+        assertThat(start(MAIN)).contains("is outdated");
+        assertThat(start(BRANCH.replace("{queue: a}, ", ""))).contains("Left SNS subscription");
+
+        assertThat(state()).isEqualTo(before);
+    }
+
+    @Test
+    void aSingleServerFollowsBranchesAgainOnceItHasStartedWithTheInheritedVersion() throws IOException {
+        start(BRANCH);
+        inheritRecords(folder.resolve("q.yaml"));
+        start(BRANCH);
+
+        assertThat(start(MAIN)).contains("2 removed");
+    }
+
+    @Test
+    void twoApplicationsThatAnEarlierBuildTookForOneGetTheirOwnRecords() {
+        start(SNS.formatted("b"));
+        String ofB = server.database()
+                .jdbc()
+                .queryForObject("SELECT content::jsonb ->> 'current' FROM applied_file", String.class);
+        emptyServer();
+        start(SNS.formatted("a"));
+        server.database().jdbc().update("""
+                UPDATE applied_file SET content = (content::jsonb - 'current' - 'retired' - 'guessed')
+                  || jsonb_build_object('versions', jsonb_build_array(content::jsonb ->> 'current', ?::text))
+                """, ofB);
+        start(SNS.formatted("a"));
+        assertThat(apply(SNS.formatted("a") + "mns: {queues: [{name: more}]}")).contains("1 created");
+
+        assertThat(start(SNS.formatted("b"))).doesNotContain("outdated");
+
+        assertThat(state()).contains("queue: a", "queue: b");
+    }
+
+    @Test
+    void anInheritedRecordLetsAReleaseMoveItsTrigger() throws IOException {
+        Path release = Files.createTempDirectory(Path.of("target"), "release");
+        start(BRANCH);
+        inheritRecords(Path.of("/releases/1").resolve(release).resolve("queues.yaml"));
+
+        String log = startWith("./"
+                + QueueFileFixture.file(
+                        release, "queues.yaml", BRANCH.replace("triggers: [{queue: b", "triggers: [{queue: a")));
+
+        assertThat(log).contains("Removed trigger from b to f", "1 created", "1 removed");
+    }
+
+    @Test
+    void whatApplyChangesInAnInheritedRecordStays() throws IOException {
+        start(BRANCH);
+        inheritRecords(folder.resolve("q.yaml"));
+        apply(NAMED + BRANCH.replace("Seconds: 5", "Seconds: 9"));
+
+        for (String old : List.of(BRANCH, MAIN)) {
+            assertThat(start(old)).contains("is outdated");
+        }
+
+        assertThat(state()).contains("DelaySeconds: 9", "queue: b");
+    }
+
+    private String apply(String text) {
+        return CommandRun.of("apply", file("q.yaml", text), "--yes", "--url", server.url())
+                .expect(0);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.command.CommandRun;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.testing.Http;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
@@ -21,6 +22,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.jdbc.core.JdbcTemplate;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import tools.jackson.databind.JsonNode;
@@ -51,7 +56,8 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     private String run(int status, Object... arguments) {
-        return CommandRun.of(Map.of("POLYQUEUE_URL", server.url()), null, arguments).expect(status);
+        return CommandRun.of(Map.of("POLYQUEUE_URL", server.url()), null, arguments)
+                .expect(status);
     }
 
     private String plan(int status, String text) {
@@ -68,7 +74,10 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     private String records() {
-        return server.database().jdbc().queryForList("SELECT * FROM applied_file ORDER BY id").toString();
+        return server.database()
+                .jdbc()
+                .queryForList("SELECT * FROM applied_file ORDER BY id")
+                .toString();
     }
 
     @Test
@@ -85,11 +94,15 @@ class PlanAndApplyIT extends RestartFixture {
             JsonNode done = JsonMapper.shared().readTree(applied.out());
             plan.get("steps").forEach(step -> ((ObjectNode) step).remove("loss"));
             assertThat(done).isEqualTo(plan);
-            assertThat(plan.get("steps").findValuesAsString("action")).isNotEmpty().doesNotContain("keep");
+            assertThat(plan.get("steps").findValuesAsString("action"))
+                    .isNotEmpty()
+                    .doesNotContain("keep");
             assertThat(applied.err() + plan).doesNotContain("hunter2");
             assertThat(plan(0, NAMED + text)).endsWith("No changes.\n");
         }
-        assertThat(state()).contains("name: orders", "name: events", "name: news").doesNotContain("subscriptions");
+        assertThat(state())
+                .contains("name: orders", "name: events", "name: news")
+                .doesNotContain("subscriptions");
     }
 
     @Test
@@ -99,7 +112,8 @@ class PlanAndApplyIT extends RestartFixture {
         String plan = plan(2, NAMED + FileEditsIT.BARE.replace("localhost:9/h", "localhost:8/a?token=h"));
 
         assertThat(plan)
-                .contains("VisibilityTimeout 77 -> 30", "DisplayName Shop -> (none)", "RawMessageDelivery true -> false")
+                .contains(
+                        "VisibilityTimeout 77 -> 30", "DisplayName Shop -> (none)", "RawMessageDelivery true -> false")
                 .contains("BatchSize 50 -> 10", "Timeout 9 -> (none)", "endpoint http://localhost:9/**** -> (none)")
                 .contains("visibilityInSeconds 45 -> 30", "isEnabled false -> true", "PollingWaitSeconds 2 -> 0")
                 .contains("- remove SNS subscription for http://localhost:9/**** (http) to events with the ID")
@@ -117,7 +131,8 @@ class PlanAndApplyIT extends RestartFixture {
                 mns: {topics: [{name: t, subscriptions: [%s]}]}
                 """;
         start(file.formatted(600, "", "{name: s, Endpoint: 'mail:x'}"));
-        sqs.sendMessage(message -> message.queueUrl(server.url() + "/000000000000/a").messageBody("m"));
+        sqs.sendMessage(
+                message -> message.queueUrl(server.url() + "/000000000000/a").messageBody("m"));
         setDelay("9");
 
         assertThat(plan(2, file.formatted(60, ", FilterPolicy: {kind: [a]}", "")))
@@ -125,7 +140,8 @@ class PlanAndApplyIT extends RestartFixture {
                 .contains("CAN LOSE MESSAGES: messages that do not match the filter are dropped")
                 .contains("CAN LOSE MESSAGES: its endpoint gets no new messages")
                 .contains("= keep SQS queue a", "DelaySeconds is 9 instead of 0", "3 of these can lose messages");
-        assertThat(plan(2, file.formatted(900, "", "{name: s, Endpoint: 'mail:x'}"))).doesNotContain("LOSE");
+        assertThat(plan(2, file.formatted(900, "", "{name: s, Endpoint: 'mail:x'}")))
+                .doesNotContain("LOSE");
         run(0, "plan", clientFile(file.formatted(60, "", "")));
     }
 
@@ -159,14 +175,19 @@ class PlanAndApplyIT extends RestartFixture {
         CommandRun.of(Map.of(), question -> "", command).expect(1);
         Iterator<String> answers = List.of("y", "n").iterator();
 
-        String output = CommandRun.of(Map.of(), question -> {
-            setDelay("3");
-            return answers.next();
-        }, command).expect(1);
+        String output = CommandRun.of(
+                        Map.of(),
+                        question -> {
+                            setDelay("3");
+                            return answers.next();
+                        },
+                        command)
+                .expect(1);
 
         assertThat(output).contains("DelaySeconds 0 -> 5", "changed meanwhile", "DelaySeconds 3 -> 5");
         assertThat(state()).contains("DelaySeconds: 3").doesNotContain("queue: b");
-        assertThat(CommandRun.of(Map.of(), question -> "yes", command).expect(0)).contains("Applied: 1 created, 1 changed");
+        assertThat(CommandRun.of(Map.of(), question -> "yes", command).expect(0))
+                .contains("Applied: 1 created, 1 changed");
         assertThat(CommandRun.of(command).expect(0)).isEqualTo("No changes.\n");
     }
 
@@ -180,11 +201,12 @@ class PlanAndApplyIT extends RestartFixture {
         apply(name + AFTER);
         String after = state();
 
-        assertThat(start(old)).contains("q.yaml is outdated, because apply has replaced this version");
+        assertThat(start(old)).contains("q.yaml is outdated, because apply or a rollout has replaced it");
         assertThat(state()).isEqualTo(after).isNotEqualTo(before);
         assertThat(problems()).singleElement().asString().contains("is outdated");
 
-        assertThat(apply(name + BEFORE)).contains("Applied: 0 created, 1 changed, 1 removed");
+        assertThat(apply(NAMED + AFTER)).endsWith("No changes.\n");
+        assertThat(apply(NAMED + BEFORE)).contains("Applied: 0 created, 1 changed, 1 removed");
         assertThat(state()).isEqualTo(before);
         assertThat(problems()).isEmpty();
     }
@@ -201,7 +223,8 @@ class PlanAndApplyIT extends RestartFixture {
         startWith(old, file("other.yaml", "sqs: {queues: [{name: other}]}"));
 
         assertThat(state()).contains("DelaySeconds: 12", "name: other").doesNotContain("gone");
-        assertThat(start(NAMED + "sqs: {queues: [{name: a, DelaySeconds: 99}]}")).contains("1 changed");
+        assertThat(start(NAMED + "sqs: {queues: [{name: a, DelaySeconds: 99}]}"))
+                .contains("1 changed");
     }
 
     @Test
@@ -214,6 +237,58 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     @Test
+    void anUnnamedFileWithTheServersFileNameLeavesItsSubscriptions() {
+        start(AFTER);
+        String before = state();
+
+        assertThat(apply("sns: {topics: [{name: t}]}")).contains("= leave", "name: shop");
+
+        assertThat(state()).isEqualTo(before);
+        assertThat(start(AFTER)).doesNotContain("outdated");
+    }
+
+    @Test
+    void aPlanDoesNotRevealTheServersTemplateParameters() {
+        Path template = clientFile("""
+                Parameters: {X: {Type: String, Default: plain}}
+                Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref X}}}
+                """);
+        MutablePropertySources settings =
+                server.bean(ConfigurableEnvironment.class).getPropertySources();
+        settings.addFirst(
+                new MapPropertySource("secret", Map.of("polyqueue.aws.template-parameters", "X=hunter2 Y=z")));
+        try {
+            assertThat(run(1, "plan", template)).contains("--parameters X=").doesNotContain("hunter2");
+            assertThat(run(0, "plan", template, "--parameters", "X=mine")).contains("SQS queue mine");
+        } finally {
+            settings.remove("secret");
+        }
+    }
+
+    @Test
+    void anApplyThatReachesTheDefinitionLimitChangesNothing() {
+        start(NAMED + BEFORE);
+        String before = state() + records();
+        String text = IntStream.range(0, 100)
+                .mapToObj("{name: q%d}"::formatted)
+                .collect(Collectors.joining(", ", NAMED + "sqs: {queues: [", "]}"));
+        JdbcTemplate jdbc = server.database().jdbc();
+        long taken = server.bean(PolyqueueSettings.class).definitionLimitBytes()
+                - jdbc.queryForObject("SELECT sum(bytes) FROM definition_size", Long.class)
+                - 5_000;
+        String add = "UPDATE definition_size SET bytes = bytes + ? WHERE id = 1";
+        jdbc.update(add, taken);
+        try {
+            assertThat(run(1, "apply", clientFile(text), "--yes"))
+                    .contains("Nothing was applied", "POLYQUEUE_DEFINITION_LIMIT");
+            assertThat(state() + records()).isEqualTo(before);
+            apply(NAMED + "sqs: {queues: [{name: q0}]}");
+        } finally {
+            jdbc.update(add, -taken);
+        }
+    }
+
+    @Test
     void anApplyThatHasFailedCanBeRepeated() {
         start(NAMED + BEFORE);
         server.database().jdbc().execute("ALTER TABLE subscription ADD CONSTRAINT crash CHECK (false) NOT VALID");
@@ -223,7 +298,7 @@ class PlanAndApplyIT extends RestartFixture {
             server.database().jdbc().execute("ALTER TABLE subscription DROP CONSTRAINT crash");
         }
 
-        assertThat(apply(NAMED + AFTER)).contains("Applied: 1 created, 0 changed");
+        assertThat(apply(NAMED + AFTER)).contains("Applied: 1 created, 1 changed");
         assertThat(state()).contains("DelaySeconds: 5", "queue: b");
     }
 
@@ -231,7 +306,8 @@ class PlanAndApplyIT extends RestartFixture {
     void templatesACdkDirectoryAndElasticMqsFileAreAppliedLikeQueueFiles() throws IOException {
         Path cdk = Files.createDirectory(folder.resolve("cdk.out"));
         String manifest = "{\"version\": \"1\", \"artifacts\": {%s}}";
-        String stack = "\"%1$s\": {\"type\": \"aws:cloudformation:stack\", \"properties\": {\"templateFile\": \"%1$s.json\"}}";
+        String stack =
+                "\"%1$s\": {\"type\": \"aws:cloudformation:stack\", \"properties\": {\"templateFile\": \"%1$s.json\"}}";
         QueueFileFixture.file(cdk, "one.json", """
                 Parameters: {Name: {Type: String}}
                 Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref Name}}}
@@ -239,15 +315,18 @@ class PlanAndApplyIT extends RestartFixture {
         QueueFileFixture.file(cdk, "two.json", """
                 Resources: {T: {Type: AWS::SNS::Topic, Properties: {Subscription: [{Protocol: sms, Endpoint: "+15550100"}]}}}
                 """);
-        QueueFileFixture.file(cdk, "manifest.json", manifest.formatted(stack.formatted("one") + "," + stack.formatted("two")));
+        QueueFileFixture.file(
+                cdk, "manifest.json", manifest.formatted(stack.formatted("one") + "," + stack.formatted("two")));
         Path conf = file("elasticmq.conf", "queues.uploads.delay = 5s");
 
-        assertThat(run(0, "apply", "app=" + cdk, conf, "--yes", "--parameters", "Name=named")).contains("4 created");
+        assertThat(run(0, "apply", "app=" + cdk, conf, "--yes", "--parameters", "Name=named"))
+                .contains("4 created");
         assertThat(state()).contains("name: named", "name: uploads", "DelaySeconds: 5");
 
         QueueFileFixture.file(cdk, "manifest.json", manifest.formatted(stack.formatted("one")));
         Path moved = Files.move(cdk, folder.resolve("moved.out"));
-        assertThat(run(0, "apply", "app=" + moved, "--yes", "--parameters", "Name=named")).contains("1 removed");
+        assertThat(run(0, "apply", "app=" + moved, "--yes", "--parameters", "Name=named"))
+                .contains("1 removed");
     }
 
     @Test
@@ -256,7 +335,9 @@ class PlanAndApplyIT extends RestartFixture {
                 .mapToObj("{name: q%d, DelaySeconds: 1}"::formatted)
                 .collect(Collectors.joining(", ", NAMED + "sqs: {queues: [", "]}"));
         apply(text);
-        Statistics hibernate = server.bean(EntityManagerFactory.class).unwrap(SessionFactory.class).getStatistics();
+        Statistics hibernate = server.bean(EntityManagerFactory.class)
+                .unwrap(SessionFactory.class)
+                .getStatistics();
         hibernate.setStatisticsEnabled(true);
         try {
             server.withoutJobs(() -> {

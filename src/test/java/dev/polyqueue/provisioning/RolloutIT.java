@@ -60,13 +60,16 @@ class RolloutIT {
 
     /** Subscribes the queues to a topic. */
     private Path file(boolean isNamed, String... queues) {
-        String text = (isNamed ? "name: shop\n" : "") + "sqs: {queues: [%s]}\nsns: {topics: [{name: %s, subscriptions: [%s]}]}"
-                .formatted(each("name", queues), prefix, each("queue", queues));
+        String text = (isNamed ? "name: shop\n" : "")
+                + "sqs: {queues: [%s]}\nsns: {topics: [{name: %s, subscriptions: [%s]}]}"
+                        .formatted(each("name", queues), prefix, each("queue", queues));
         return QueueFileFixture.file(folder, "queues.yaml", text);
     }
 
     private String each(String key, String... queues) {
-        return Stream.of(queues).map(queue -> "{" + key + ": " + prefix + queue + "}").collect(Collectors.joining(", "));
+        return Stream.of(queues)
+                .map(queue -> "{" + key + ": " + prefix + queue + "}")
+                .collect(Collectors.joining(", "));
     }
 
     private String topic() {
@@ -90,13 +93,73 @@ class RolloutIT {
         QueueFileFixture.restart(first, file(isNamed, "a").toString());
 
         assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
-        assertThat(QueueFileFixture.problems(first.url())).singleElement().asString().contains("outdated", "later version");
+        assertThat(QueueFileFixture.problems(first.url()))
+                .singleElement()
+                .asString()
+                .contains("outdated", "later version");
 
-        QueueFileFixture.restart(second, file(isNamed, "a").toString()); // the rollout is undone
-        // Beside a running server, an unnamed file could be another application's
-        assertThat(subscribed()).containsExactlyInAnyOrderElementsOf(isNamed ? List.of("a") : List.of("a", "b"));
-        assertThat(QueueFileFixture.problems(second.url())).hasSize(isNamed ? 0 : 1);
-        QueueFileFixture.restart(second, file(isNamed, "a", "b").toString());
+        // Nor does it matter that no server has the later version for a while
+        QueueFileFixture.restart(second, file(isNamed, "a").toString());
+        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+        assertThat(QueueFileFixture.problems(second.url())).hasSize(1);
+    }
+
+    private void restartWithoutFiles(TestServer server) {
+        QueueFileFixture.restart(
+                server, QueueFileFixture.file(folder, "empty.yaml", "{}").toString());
+    }
+
+    @Test
+    void aRolloutIsNotUndoneWhileAllOtherServersAreDown() {
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        QueueFileFixture.restart(second, file(true, "a", "b").toString());
+        restartWithoutFiles(second);
+
+        QueueFileFixture.restart(first, file(true, "a").toString());
+
+        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void onlyAServerThatIsAloneGoesBackEvenIfItsPredecessorWasKilled() {
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        QueueFileFixture.restart(first, file(true, "a", "b").toString());
+        QueueFileFixture.restart(second, file(true, "a").toString());
+        first.database()
+                .jdbc()
+                .update("INSERT INTO running_server (id, files, joined_at) "
+                        + "SELECT gen_random_uuid(), id || ':' || (content::jsonb ->> 'current'), 1 "
+                        + "FROM applied_file WHERE name = 'shop'");
+
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+
+        restartWithoutFiles(second);
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        assertThat(subscribed()).containsExactly("a");
+    }
+
+    @Test
+    void aStartDoesNotCallAServerThatHasOtherFiles() {
+        String calls = "SELECT sum(asked) FROM running_server";
+        restartWithoutFiles(second);
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        Long before = first.database().jdbc().queryForObject(calls, Long.class);
+
+        QueueFileFixture.restart(first, file(true, "a", "b").toString());
+        QueueFileFixture.restart(first, file(true, "a").toString());
+
+        assertThat(first.database().jdbc().queryForObject(calls, Long.class)).isEqualTo(before);
+        assertThat(subscribed()).containsExactly("a");
+    }
+
+    @Test
+    void aFileWhoseOwnRecordIsInUseDoesNotTakeThatOfAStoppedApplication() {
+        QueueFileFixture.restart(first, file(false, "a").toString());
+        QueueFileFixture.restart(first, file(false, "b").toString());
+
+        QueueFileFixture.restart(second, file(false).toString());
+
         assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
     }
 
@@ -117,16 +180,21 @@ class RolloutIT {
     void aRealServerWithAnOldFileServesAndOneThatWasKilledHoldsNothingUp() throws Exception {
         QueueFileFixture.restart(first, file(true, "a").toString());
         QueueFileFixture.restart(second, file(true, "a", "b").toString());
-        Map<String, String> settings = Map.of("POLYQUEUE_QUEUES", file(true, "a").toString());
+        Map<String, String> settings =
+                Map.of("POLYQUEUE_QUEUES", file(true, "a").toString());
 
         try (ServerProcess old = ServerProcess.start(first.database(), settings)) {
             assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
-            assertThat(QueueFileFixture.problems(old.url())).singleElement().asString().contains("is outdated");
+            assertThat(QueueFileFixture.problems(old.url()))
+                    .singleElement()
+                    .asString()
+                    .contains("is outdated");
         }
 
         List<String> command = new ArrayList<>(ServerProcess.command());
         command.addAll(List.of("apply", file(true, "a").toString(), "--url", first.url(), "--yes"));
-        Process apply = TestEnvironment.process(command).redirectErrorStream(true).start();
+        Process apply =
+                TestEnvironment.process(command).redirectErrorStream(true).start();
         assertThat(new String(apply.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("1 of the other servers did not answer", "Applied: 0 created, 0 changed, 1 removed");
         assertThat(apply.waitFor()).isZero();
@@ -136,14 +204,19 @@ class RolloutIT {
 
     @Test
     void applyReturnsOnlyWhenTheOtherServerObeys() {
-        String text = "name: shop\nsqs: {queues: [{name: %1$s}]}\nlambda: {functions: [{name: %1$s, endpoint: '', triggers: [{queue: %1$s}]}]}";
+        String text = "name: shop\nsqs: {queues: [{name: %1$s}]}\n"
+                + "lambda: {functions: [{name: %1$s, endpoint: '', triggers: [{queue: %1$s}]}]}";
         Path file = QueueFileFixture.file(folder, "queues.yaml", text.formatted(prefix));
-        await().until(() -> first.database().jdbc().queryForObject("SELECT count(*) FROM running_server", Integer.class) == 2);
+        await().until(() ->
+                first.database().jdbc().queryForObject("SELECT count(*) FROM running_server", Integer.class) == 2);
         List<CompletableFuture<CommandRun>> run = new ArrayList<>();
 
         second.withoutJobs(() -> {
             run.add(Background.call(() -> CommandRun.of("apply", file, "--yes", "--url", first.url())));
-            await().until(() -> !first.database().jdbc().queryForList("SELECT id FROM running_server WHERE asked > answered").isEmpty());
+            await().until(() -> !first.database()
+                    .jdbc()
+                    .queryForList("SELECT id FROM running_server WHERE asked > answered")
+                    .isEmpty());
             assertThat(run.getFirst()).isNotDone();
         });
 
@@ -162,10 +235,17 @@ class RolloutIT {
         };
 
         List<CompletableFuture<CommandRun>> runs = Stream.of(first, second)
-                .map(server -> Background.call(() -> CommandRun.of(Map.of(), person, "apply", file, "--url", server.url())))
+                .map(server ->
+                        Background.call(() -> CommandRun.of(Map.of(), person, "apply", file, "--url", server.url())))
                 .toList();
 
-        assertThat(runs.stream().map(run -> Background.result("apply", run).expect(0).lines().toList().getLast()))
-                .containsExactlyInAnyOrder("Applied: 5 created, 0 changed, 0 removed.", "Applied: 0 created, 0 changed, 0 removed.");
+        assertThat(runs.stream()
+                        .map(run -> Background.result("apply", run)
+                                .expect(0)
+                                .lines()
+                                .toList()
+                                .getLast()))
+                .containsExactlyInAnyOrder(
+                        "Applied: 5 created, 0 changed, 0 removed.", "Applied: 0 created, 0 changed, 0 removed.");
     }
 }

@@ -247,7 +247,9 @@ class SeveralFilesIT extends RestartFixture {
         start(WITH);
 
         assertThat(records()).isEqualTo(102);
-        assertThat(server.database().jdbc().queryForObject("SELECT min(applied_at) FROM applied_file WHERE name IS NULL", Long.class))
+        assertThat(server.database()
+                        .jdbc()
+                        .queryForObject("SELECT min(applied_at) FROM applied_file WHERE name IS NULL", Long.class))
                 .isEqualTo(51);
     }
 }

@@ -94,7 +94,10 @@ class StartsTogetherIT {
                 node.beans());
         parts.topics().list(new TopicListing(Provider.ALIBABA, "", "", "", null, 1)); // initializes JPA first
         List<Declarations> declared = declared(problems);
-        assertThat(FileCheck.run(declared, parts, FileChanges.UNRECORDED).problems().lines()).isEmpty();
+        assertThat(FileCheck.run(declared, parts, FileChanges.UNRECORDED)
+                        .problems()
+                        .lines())
+                .isEmpty();
         for (Declarations part : declared) {
             together.await(1, TimeUnit.MINUTES);
             part.apply(parts, report, problems);
@@ -105,7 +108,10 @@ class StartsTogetherIT {
     private static List<Declarations> declared(Problems problems) {
         Value value = new YamlFile("q.yaml", problems).read(DocumentedExamples.yaml());
         Section file = new Section(
-                Objects.requireNonNull(value), "the file", List.of("name", "sqs", "sns", "lambda", "oci", "mns"), problems);
+                Objects.requireNonNull(value),
+                "the file",
+                List.of("name", "sqs", "sns", "lambda", "oci", "mns"),
+                problems);
         StandardEnvironment environment = new StandardEnvironment();
         return List.of(new SqsSection(), new SnsSection(), new LambdaSection(), new OciSection(), new MnsSection())
                 .stream()

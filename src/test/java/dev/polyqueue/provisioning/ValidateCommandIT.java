@@ -101,7 +101,8 @@ class ValidateCommandIT {
 
         assertThat(validate(1, queues))
                 .satisfiesExactly(
-                        line -> assertThat(line).endsWith("\"a-daed\", so it must already exist; did you mean \"a-dead\"?"),
+                        line -> assertThat(line)
+                                .endsWith("\"a-daed\", so it must already exist; did you mean \"a-dead\"?"),
                         line -> assertThat(line).endsWith("queue \"copies\", so it must already exist"),
                         line -> assertThat(line).endsWith("queue \"jobs\", so it must already exist"),
                         line -> assertThat(line).endsWith("function \"g\", so it must already exist"),
@@ -116,7 +117,10 @@ class ValidateCommandIT {
         Path valid = file("keys.yaml", "sqs: [{id: A, secret: hunter2}]\nmns: open");
         Path invalid = file("wrong.yaml", "sqs: [{id: A, secret: [hunter2]}]");
 
-        assertThat(validate(0, valid, file("q.yaml", "name: open\nsqs: {queues: [{name: a}]}"))).singleElement().asString().startsWith("No errors");
+        assertThat(validate(0, valid, file("q.yaml", "name: open\nsqs: {queues: [{name: a}]}")))
+                .singleElement()
+                .asString()
+                .startsWith("No errors");
         assertThat(String.join("\n", validate(1, "--polyqueue.keys-file=" + invalid)))
                 .contains("error", invalid + ":1:23: secret must be")
                 .doesNotContain("hunter2");

@@ -38,6 +38,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 class BackupCommandIT {
 
     private static final String BODIES = "SELECT body FROM message";
+    private static final String SERVERS = "SELECT id FROM running_server";
 
     @TempDir
     private Path directory;
@@ -81,6 +82,7 @@ class BackupCommandIT {
             run(0, "restore", settings(database));
             assertThat(database.jdbc().queryForList(BODIES, String.class))
                     .containsExactlyInAnyOrderElementsOf(restored);
+            assertThat(database.jdbc().queryForList(SERVERS)).isEmpty();
             try (TestServer server = TestServer.on(database);
                     SqsClient sqs = Clients.sqs(server.url())) {
                 String queueUrl =
@@ -162,7 +164,9 @@ class BackupCommandIT {
 
     @Test
     void mistakesAreReportedInOneLine() throws Exception {
-        assertThat(run(2, "backup", "second.backup")).startsWith("Unexpected argument second.backup").hasLineCount(1);
+        assertThat(run(2, "backup", "second.backup"))
+                .startsWith("Unexpected argument second.backup")
+                .hasLineCount(1);
         assertThat(run(1, "restore", "--polyqueue.datadirr=x"))
                 .startsWith("Cannot restore. Unknown setting --polyqueue.datadirr")
                 .hasLineCount(1);

@@ -261,18 +261,27 @@ class LoginIT {
         Path password = Files.writeString(directory.resolve("password"), TestUsers.PASSWORD + "\n");
         Map<String, String> nobody = Map.of("POLYQUEUE_URL", server.url());
         Map<String, String> viewer = Map.of(
-                "POLYQUEUE_URL", server.url(), "POLYQUEUE_USER", TestUsers.VIEWER, "POLYQUEUE_PASSWORD", TestUsers.PASSWORD);
+                "POLYQUEUE_URL",
+                server.url(),
+                "POLYQUEUE_USER",
+                TestUsers.VIEWER,
+                "POLYQUEUE_PASSWORD",
+                TestUsers.PASSWORD);
 
         assertThat(CommandRun.of(nobody, null, "plan", file).expect(1)).contains("requires a login");
         assertThat(CommandRun.of(viewer, null, "plan", file).expect(0)).contains("2 to create");
         assertThat(CommandRun.of(viewer, null, "apply", file, "-y").expect(1)).contains("require the operator role");
-        CommandRun.of(nobody, question -> TestUsers.PASSWORD, "plan", file, "--user", TestUsers.VIEWER).expect(0);
-        CommandRun.of(nobody, null, "apply", file, "-y", "--user", TestUsers.OPERATOR, "--password-file", password).expect(0);
+        CommandRun.of(nobody, question -> TestUsers.PASSWORD, "plan", file, "--user", TestUsers.VIEWER)
+                .expect(0);
+        CommandRun.of(nobody, null, "apply", file, "-y", "--user", TestUsers.OPERATOR, "--password-file", password)
+                .expect(0);
 
         assertThat(log.getAll().lines().filter(line -> line.contains("apply user=")))
                 .satisfiesExactly(
                         line -> assertThat(line).contains("user=olivia").endsWith("action=create object=SQS_queue_one"),
-                        line -> assertThat(line).contains("user=olivia").endsWith("action=create object=SQS_queue_two"));
+                        line -> assertThat(line)
+                                .contains("user=olivia")
+                                .endsWith("action=create object=SQS_queue_two"));
     }
 
     @Test

@@ -36,19 +36,23 @@ class AppliedFileRepository {
     List<AppliedFile> all() {
         return jdbc.sql(ALL)
                 .query((row, n) -> new AppliedFile(
-                        row.getObject("id", UUID.class), row.getString("name"), row.getString("path"), row.getString("content")))
+                        row.getObject("id", UUID.class),
+                        row.getString("name"),
+                        row.getString("path"),
+                        row.getString("content")))
                 .list();
     }
 
     Set<String> names() {
-        return Set.copyOf(jdbc.sql(NAMES).query((row, n) -> row.getString("name")).list());
+        return Set.copyOf(
+                jdbc.sql(NAMES).query((row, n) -> row.getString("name")).list());
     }
 
     void save(AppliedFile file, long now) {
         jdbc.sql(SAVE)
                 .param("id", file.id())
                 .param("name", file.name())
-.param("path", file.path())
+                .param("path", file.path())
                 .param("content", file.content())
                 .param("now", now)
                 .update();

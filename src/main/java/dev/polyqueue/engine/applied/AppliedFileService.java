@@ -3,7 +3,9 @@ package dev.polyqueue.engine.applied;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DefinitionLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +26,14 @@ public class AppliedFileService {
     private final AppliedFileRepository repository;
     private final AppliedFileLock lock;
     private final ClockRegistry clocks;
+    private final DefinitionLimit limit;
 
-    AppliedFileService(AppliedFileRepository repository, AppliedFileLock lock, ClockRegistry clocks) {
+    AppliedFileService(
+            AppliedFileRepository repository, AppliedFileLock lock, ClockRegistry clocks, DefinitionLimit limit) {
         this.repository = repository;
         this.lock = lock;
         this.clocks = clocks;
+        this.limit = limit;
     }
 
     /**
@@ -46,6 +51,16 @@ public class AppliedFileService {
             Deadline.after(POLL_INTERVAL).await();
         }
         return result.getFirst();
+    }
+
+    /**
+     * Applies files and saves their records in one transaction.
+     *
+     * @param changes may be called more than once
+     */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public void atomically(Runnable changes) {
+        limit.checkingAsAWhole(() -> CachedCopies.bypass(changes));
     }
 
     /** All records, with the most recently applied file first. */

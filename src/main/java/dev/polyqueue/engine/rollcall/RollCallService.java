@@ -73,11 +73,21 @@ public class RollCallService implements QueueListener {
 
     /** Waits until every other server has answered, and so obeys all changes that were committed before. */
     public Answers call() {
+        return call("");
+    }
+
+    /** Like {@link #call()}, for only the servers that have {@linkplain #join joined} with this text in a version. */
+    public Answers call(String part) {
         Map<UUID, Long> asked = transactions.call(() -> {
-            List<Server> others = servers.askAllBut(id);
-            changes.raise();
+            List<Server> others = servers.askAllBut(id, part);
+            if (!others.isEmpty()) {
+                changes.raise();
+            }
             return others.stream().collect(Collectors.toMap(Server::id, Server::asked));
         });
+        if (asked.isEmpty()) {
+            return new Answers(Set.of(), 0);
+        }
         notifier.notifyQueuesChanged();
         Deadline deadline = Deadline.after(MAX_SILENCE);
         while (true) {

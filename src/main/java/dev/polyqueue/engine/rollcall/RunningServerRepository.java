@@ -23,7 +23,9 @@ class RunningServerRepository {
             """;
 
     private static final String COLUMNS = "id, files, asked, answered";
-    private static final String ASK = "UPDATE running_server SET asked = asked + 1 WHERE id <> :id RETURNING " + COLUMNS;
+    private static final String ASK =
+            "UPDATE running_server SET asked = asked + 1 WHERE id <> :id AND strpos(files, :part) > 0 RETURNING "
+                    + COLUMNS;
     private static final String ALL = "SELECT " + COLUMNS + " FROM running_server";
     private static final String ONE = ALL + " WHERE id = :id";
     private static final String ANSWER = "UPDATE running_server SET answered = :asked WHERE id = :id";
@@ -44,8 +46,12 @@ class RunningServerRepository {
         jdbc.sql(REMOVE_OLDEST).param("kept", MAX_SERVERS).update();
     }
 
-    List<Server> askAllBut(UUID id) {
-        return jdbc.sql(ASK).param("id", id).query(RunningServerRepository::server).list();
+    List<Server> askAllBut(UUID id, String part) {
+        return jdbc.sql(ASK)
+                .param("id", id)
+                .param("part", part)
+                .query(RunningServerRepository::server)
+                .list();
     }
 
     List<Server> all() {
@@ -53,7 +59,10 @@ class RunningServerRepository {
     }
 
     Optional<Server> find(UUID id) {
-        return jdbc.sql(ONE).param("id", id).query(RunningServerRepository::server).optional();
+        return jdbc.sql(ONE)
+                .param("id", id)
+                .query(RunningServerRepository::server)
+                .optional();
     }
 
     void answer(Server server) {

@@ -2,6 +2,9 @@ package dev.polyqueue.platform.database;
 
 import dev.polyqueue.platform.postgres.Disk;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,10 @@ import org.slf4j.LoggerFactory;
 final class EmbeddedDatabase implements DatabaseSource {
 
     private static final Logger log = LoggerFactory.getLogger(EmbeddedDatabase.class);
+
+    private static final String FORGET_SERVERS = """
+            DO $$ BEGIN IF to_regclass('running_server') IS NOT NULL THEN DELETE FROM running_server; END IF; END $$
+            """;
 
     private final ConnectionSettings settings;
     private final Supplier<EmbeddedPostgres> starter;
@@ -29,7 +36,19 @@ final class EmbeddedDatabase implements DatabaseSource {
         log.info("Started the bundled PostgreSQL (process {}, data in {})", started.pid(), started.data());
         // Spring logs nothing until it is ready, so the wait would look like a problem of the database
         log.info("Loading the APIs and the console, which can take half a minute on a slow machine");
-        return new Database(started.url(), started.username(), started.password(), settings);
+        Database database = new Database(started.url(), started.username(), started.password(), settings);
+        forgetServers(database);
+        return database;
+    }
+
+    /** Its earlier servers have all stopped, so no roll call needs to wait for one that was killed. */
+    private static void forgetServers(Database database) {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(FORGET_SERVERS);
+        } catch (SQLException e) {
+            log.debug("Cannot forget the earlier servers, which the next roll call will do", e);
+        }
     }
 
     @Override

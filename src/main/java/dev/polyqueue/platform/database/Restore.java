@@ -73,6 +73,10 @@ final class Restore {
             loadTables(catalog, connection);
             catalog.sequences(isOwn).forEach(name -> setSequence(catalog, name));
             migration.migrate(upTo(flyway, MigrationVersion.LATEST), transaction, citus);
+            // The servers of a live backup use another database, so a roll call would wait for them in vain
+            catalog.jdbc()
+                    .sql("DELETE FROM " + catalog.qualified("running_server"))
+                    .update();
         });
     }
 

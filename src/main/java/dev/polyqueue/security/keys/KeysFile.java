@@ -79,7 +79,8 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
             Value content = new YamlFile(file, new Problems(), true).read(TextFile.read(Path.of(file)));
             return Value.members(content).entrySet().stream()
                     .anyMatch(section -> section.getKey().equals(UserDirectory.SECTION)
-                            || (Value.text(section.getValue()).equals(KeyRing.OPEN) && !section.getKey().equals("name"))
+                            || (Value.text(section.getValue()).equals(KeyRing.OPEN)
+                                    && !section.getKey().equals("name"))
                             || (section.getValue() instanceof Value.Items keys
                                     && keys.values().stream().anyMatch(key -> key.at("id") != null)));
         } catch (IOException | InvalidPathException noText) {

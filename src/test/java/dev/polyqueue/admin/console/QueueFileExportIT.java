@@ -259,7 +259,8 @@ class QueueFileExportIT {
 
             Path file = Files.writeString(folder.resolve("q.yaml"), "sqs: {queues: [{name: new}]}");
             Map<String, String> login = Map.of("POLYQUEUE_URL", hosted.url(), "POLYQUEUE_PASSWORD", TestUsers.PASSWORD);
-            assertThat(CommandRun.of(login, null, "apply", file, "-y", "--user", TestUsers.OPERATOR).expect(1))
+            assertThat(CommandRun.of(login, null, "apply", file, "-y", "--user", TestUsers.OPERATOR)
+                            .expect(1))
                     .contains("1 to create", "are read-only");
         }
     }

@@ -49,7 +49,7 @@ class PlanController {
     /**
      * @param files up to 100 queue files and templates. For a {@code cdk.out} directory, send its {@code manifest.json}
      *     and its stacks' templates
-     * @param parameters values for the templates' parameters and imports, which override the server's
+     * @param parameters values for the templates' parameters and imports. The server's own are not used
      */
     record QueueFileSet(
             @NotEmpty @Size(max = 100, message = "must not have more than {max} items")

@@ -10,7 +10,7 @@ import dev.polyqueue.platform.database.DatabaseStatistics.Version;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import dev.polyqueue.platform.settings.Build;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.provisioning.ServerFiles;
+import dev.polyqueue.provisioning.ServerFileService;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -35,7 +35,7 @@ class ServerStatusService {
     private final DatabaseStatistics database;
     private final DatabaseStatus status;
     private final Clock clock;
-    private final ServerFiles files;
+    private final ServerFileService files;
 
     ServerStatusService(
             ApplicationContext context,
@@ -44,7 +44,7 @@ class ServerStatusService {
             DatabaseStatistics database,
             DatabaseStatus status,
             Clock clock,
- ServerFiles files) {
+            ServerFileService files) {
         this.startedAt = context.getStartupDate();
         this.receivers = receivers;
         this.meters = meters;
@@ -66,7 +66,8 @@ class ServerStatusService {
                 .map(server -> new ServerInstance(server.address(), Instant.ofEpochMilli(server.since())))
                 .toList();
         List<ServerProblem> problems = Stream.concat(
-                        ServerProblems.of(status.explanation(), executors, oldest, database.xminHolders(), tables, now).stream(),
+                        ServerProblems.of(status.explanation(), executors, oldest, database.xminHolders(), tables, now)
+                                .stream(),
                         files.problems().stream().map(text -> new ServerProblem("queueFiles", text)))
                 .toList();
         return new ServerView(

@@ -27,6 +27,21 @@ public final class CloudFormationConverter implements TemplateConverter {
     /** A value in quotes, which {@code samconfig.toml} also escapes. */
     private static final Pattern QUOTED = Pattern.compile("\\\\\"([^\"]*)\\\\\"|\"([^\"]*+)\"|'([^']*+)'");
 
+    private final boolean usesServerValues;
+
+    public CloudFormationConverter() {
+        this(true);
+    }
+
+    private CloudFormationConverter(boolean usesServerValues) {
+        this.usesServerValues = usesServerValues;
+    }
+
+    @Override
+    public TemplateConverter withoutServerValues() {
+        return new CloudFormationConverter(false);
+    }
+
     @Override
     public List<Converted> convert(
             List<Value> files,
@@ -62,14 +77,14 @@ public final class CloudFormationConverter implements TemplateConverter {
     }
 
     /** @param files templates, and the CDK's manifests */
-    private static Converted convertTogether(
+    private Converted convertTogether(
             List<Value> files,
             Map<String, String> parameters,
             AwsSettings settings,
             AccountMapping accounts,
             Problems problems) {
         String account = Objects.requireNonNullElse(accounts.accountFor(settings.account(), true), settings.account());
-        Map<String, String> supplied = new HashMap<>(settings.templateParameterValues());
+        Map<String, String> supplied = new HashMap<>(usesServerValues ? settings.templateParameterValues() : Map.of());
         supplied.putAll(parameters);
         supplied.replaceAll((key, value) -> unquote(value));
         Location first = Location.of(files.get(0).location().file());
@@ -91,7 +106,23 @@ public final class CloudFormationConverter implements TemplateConverter {
                     exports,
                     new Deployment(account, settings.region()),
                     settings.account());
-            Converted converted = new Conversion(application, exports, findings).run(first, parameters.keySet());
+            Converted converted;
+            try {
+                converted = new Conversion(application, exports, findings).run(first, parameters.keySet());
+            } finally {
+                // Falling back to a default would silently declare other things than a start does
+                Set<String> ofServer = settings.templateParameterValues().keySet();
+                application.templates().stream()
+                        .flatMap(Template::knownKeys)
+                        .filter(key -> ofServer.contains(key) && !supplied.containsKey(key))
+                        .distinct()
+                        .forEach(key -> problems.add(
+                                first,
+                                "the server's value of " + key
+                                        + " may be a secret, so plan and apply do not use it."
+                                        + " Give one with --parameters "
+                                        + key + "=<value>"));
+            }
             if (problems.count() == before) {
                 return converted;
             }

@@ -183,10 +183,10 @@ record DeclaredQueue(
                 () -> queues.find(key),
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
                 (present, edits) -> Change.of(
-                        present.definition(),
-                        changesFor(edits.keepingMessages(RETENTION, present, definition(), engine)),
-                        DeclaredQueue::valueOf,
-                        change -> queues.change(key, change))
+                                present.definition(),
+                                changesFor(edits.keepingMessages(RETENTION, present, definition(), engine)),
+                                DeclaredQueue::valueOf,
+                                change -> queues.change(key, change))
                         .losing(RETENTION, () -> Losses.ofRetention(present, definition(), engine)),
                 MnsErrors::unavailable);
         applied.map(QueueType::of)

@@ -210,7 +210,9 @@ record DeclaredSubscription(
     public List<Difference> differences(Subscription existing, TopicDefinition definition, Edits edits) {
         return Change.differences(existing.definition(), changesFor(edits), (changed, key) -> {
             Subscription shown = new Subscription(0, name(), existing.endpoint(), existing.format(), changed, 0, 0);
-            return key.equals(POLICY) ? changed.deadLetterQueue() : FileEntry.component(SubscribeRequest.of(shown), key);
+            return key.equals(POLICY)
+                    ? changed.deadLetterQueue()
+                    : FileEntry.component(SubscribeRequest.of(shown), key);
         });
     }
 
@@ -228,7 +230,7 @@ record DeclaredSubscription(
     void reportUnchangeable(Subscription present, Reconciler reconciler) {
         if (!isSame(present.endpoint(), draft.endpoint())) {
             String change = HttpAddress.withoutSecrets(present.endpoint().address()) + " and cannot be changed to "
- + HttpAddress.withoutSecrets(draft.endpoint().address());
+                    + HttpAddress.withoutSecrets(draft.endpoint().address());
             reconciler.reportImpossible(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
         }
         if (changesByKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {

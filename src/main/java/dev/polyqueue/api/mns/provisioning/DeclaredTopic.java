@@ -113,7 +113,10 @@ record DeclaredTopic(
                 () -> topics.find(key),
                 () -> topics.create(key, definition()),
                 (present, edits) -> Change.of(
-                        present.definition(), changesFor(edits), DeclaredTopic::valueOf, change -> topics.change(key, change)),
+                        present.definition(),
+                        changesFor(edits),
+                        DeclaredTopic::valueOf,
+                        change -> topics.change(key, change)),
                 MnsErrors::unavailable);
         Map<String, Subscription> applied =
                 DeclaredSubscription.RECONCILER.apply(topics, key, this::definition, subscriptions, reconciler);

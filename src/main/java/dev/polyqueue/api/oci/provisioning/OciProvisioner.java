@@ -105,7 +105,8 @@ class OciProvisioner {
             revise(declared, existing, edits, accept(existing.account(), OperationType.UPDATE_QUEUE));
             if (existing.supportsConsumerGroups()) {
                 List<OciConsumerGroup> groups = directory.consumerGroups(existing);
-                declared.consumerGroups().forEach(group -> named(group, groups).ifPresent(OciProvisioner::checkNotPrimary));
+                declared.consumerGroups()
+                        .forEach(group -> named(group, groups).ifPresent(OciProvisioner::checkNotPrimary));
             }
         });
     }
@@ -146,8 +147,10 @@ class OciProvisioner {
     }
 
     /** As in UpdateQueue, a capability's settings apply to the primary consumer group only when it is added. */
-    private static void comparePrimary(DeclaredQueue declared, OciQueue queue, boolean isEdited, Reconciler reconciler) {
-        OciConsumerGroup primary = new OciConsumerGroup(queue, queue.engineQueue().primary());
+    private static void comparePrimary(
+            DeclaredQueue declared, OciQueue queue, boolean isEdited, Reconciler reconciler) {
+        OciConsumerGroup primary =
+                new OciConsumerGroup(queue, queue.engineQueue().primary());
         Capabilities wanted = Capabilities.of(declared.details().capabilities());
         ConsumerGroupDefinition actual = primary.definition();
         String name = wanted.primaryDisplayName() == null ? null : wanted.primaryName();
@@ -163,7 +166,8 @@ class OciProvisioner {
         if (ignored.isEmpty()) {
             return;
         }
-        String how = ignored + ". A file cannot change an existing primary group; use the console or UpdateConsumerGroup";
+        String how =
+                ignored + ". A file cannot change an existing primary group; use the console or UpdateConsumerGroup";
         if (isEdited) {
             reconciler.reportImpossible(declared.location(), declared, how);
         } else {
@@ -194,7 +198,9 @@ class OciProvisioner {
         checkNotDeleting(existing);
         long now = clocks.now(existing.account());
         return new Change<>(
-                Change.differences(existing.definition(), declared.changesFor(existing, edits, now), QueueWriter::valueOf), () -> {
+                Change.differences(
+                        existing.definition(), declared.changesFor(existing, edits, now), QueueWriter::valueOf),
+                () -> {
                     Work work = accept(existing.account(), OperationType.UPDATE_QUEUE);
                     return Optional.of(resources.change(
                             existing, work, Precondition.NONE, before -> revise(declared, before, edits, work)));
@@ -217,11 +223,13 @@ class OciProvisioner {
         FifoQueueConfig wanted = details.fifoConfig();
         if (actual != null && wanted != null) {
             actual.byName()
-                    .forEach((key, value) ->
-                            reportIfDiffers(declared, key, value, wanted.byName().get(key), reconciler));
+                    .forEach((key, value) -> reportIfDiffers(
+                            declared, key, value, wanted.byName().get(key), reconciler));
         }
         if (!existing.compartment().equals(declared.details().compartmentId())) {
-            reconciler.reportChangedByHand(declared, "the queue was moved to the compartment " + existing.compartment() + " and will stay there");
+            reconciler.reportChangedByHand(
+                    declared,
+                    "the queue was moved to the compartment " + existing.compartment() + " and will stay there");
         }
     }
 
@@ -238,8 +246,7 @@ class OciProvisioner {
 
     private void checkNotDeleting(OciQueue queue) {
         if (isDeleting(queue)) {
-            throw OciErrors.incorrectState(
-                    queue.id() + " is being deleted; try again when the deletion is complete");
+            throw OciErrors.incorrectState(queue.id() + " is being deleted; try again when the deletion is complete");
         }
     }
 

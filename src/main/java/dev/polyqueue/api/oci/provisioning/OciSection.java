@@ -108,10 +108,11 @@ public final class OciSection implements ApiSection {
         public void check(FileCheck check) {
             check.service(OciProvisioner.class).ifPresent(provisioner -> {
                 OciProvisioner.Finder finder = provisioner.finder(account);
-                queues.forEach(queue -> check.problems().check(
-                        queue.location(),
-                        OciException.class,
-                        () -> provisioner.check(finder, queue, check.editsOf(queue))));
+                queues.forEach(queue -> check.problems()
+                        .check(
+                                queue.location(),
+                                OciException.class,
+                                () -> provisioner.check(finder, queue, check.editsOf(queue))));
             });
         }
 

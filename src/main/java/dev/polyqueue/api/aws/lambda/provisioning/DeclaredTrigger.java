@@ -79,7 +79,8 @@ record DeclaredTrigger(
             functions
                     .findMapping(queue(id), id.names().getLast())
                     .filter(mapping -> reconciler.mayRemove(id, title))
-                    .flatMap(mapping -> reconciler.isPlan() ? Optional.of(mapping) : functions.deleteMapping(mapping.id()))
+                    .flatMap(mapping ->
+                            reconciler.isPlan() ? Optional.of(mapping) : functions.deleteMapping(mapping.id()))
                     .ifPresent(mapping -> reconciler.reportRemoved(title, null));
         }
     }
@@ -116,7 +117,8 @@ record DeclaredTrigger(
      */
     void check(FunctionDefinition target, FileCheck check) {
         Problems problems = check.problems();
-        Optional<EventSourceMapping> existing = check.service(FunctionService.class).flatMap(this::find);
+        Optional<EventSourceMapping> existing =
+                check.service(FunctionService.class).flatMap(this::find);
         existing.ifPresent(present ->
                 problems.check(location, AwsException.class, () -> applyTo(present.definition(), check.editsOf(this))));
         Optional<Duration> timeout = check.visibilityTimeout(queue);

@@ -148,10 +148,11 @@ record DeclaredSubscription(
         FunctionKey function = FunctionArn.parse(endpoint).orElseThrow().key();
         String warning = "no file declares the function \"" + function.name() + "\", so it must already exist";
         if (!hasEndpoint.test(function) && !check.assumes(functionLocation, warning)) {
-            check.problems().add(
-                    functionLocation,
-                    "the function " + function.name() + " has no endpoint in this account and region;"
-                            + " declare it, or set POLYQUEUE_LAMBDA_ENDPOINT");
+            check.problems()
+                    .add(
+                            functionLocation,
+                            "the function " + function.name() + " has no endpoint in this account and region;"
+                                    + " declare it, or set POLYQUEUE_LAMBDA_ENDPOINT");
         }
     }
 
@@ -177,14 +178,16 @@ record DeclaredSubscription(
     /** Compares with a new subscription, because the declared values need not suit the others that this one has. */
     @Override
     public List<Difference> differences(Subscription existing, TopicDefinition definition, Edits edits) {
-        Set<String> names = new TreeSet<>(edits.select(attributes, DEFAULTS::get).keySet());
+        Set<String> names =
+                new TreeSet<>(edits.select(attributes, DEFAULTS::get).keySet());
         List<Difference> differences = new ArrayList<>();
         if (!names.isEmpty()) {
             Subscription.Definition present = existing.definition();
             Subscription.Definition declared =
                     rules(definition).change(existing.endpoint(), withoutSettings(present), attributes);
             names.removeIf(name -> SubscriptionRules.agree(present, declared, Set.of(name)));
-            names.forEach(name -> differences.add(Difference.between(name, valueOf(present, name), valueOf(declared, name))));
+            names.forEach(
+                    name -> differences.add(Difference.between(name, valueOf(present, name), valueOf(declared, name))));
         }
         if (setsAccess(existing, edits)
                 && !access.applyTo(existing.definition()).equals(existing.definition())) {

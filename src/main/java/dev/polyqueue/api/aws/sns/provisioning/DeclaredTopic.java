@@ -107,12 +107,14 @@ record DeclaredTopic(
 
     /** Checks that the topic and its subscriptions, which may be from several files, can become as declared. */
     void check(FileCheck check) {
-        long now = check.server().map(server -> server.clocks().now(key.account())).orElse(0L);
+        long now =
+                check.server().map(server -> server.clocks().now(key.account())).orElse(0L);
         Optional<Topic> present = check.topic(key);
         Problems problems = check.problems();
         problems.check(location, AwsException.class, () -> {
             TopicDefinition changed = planned(present, check.editsOf(this), now);
-            Map<String, Subscription> existing = present.map(DeclaredSubscription.RECONCILER::byName).orElse(Map.of());
+            Map<String, Subscription> existing =
+                    present.map(DeclaredSubscription.RECONCILER::byName).orElse(Map.of());
             for (DeclaredSubscription each : subscriptions) {
                 problems.check(
                         each.location(),
@@ -138,7 +140,8 @@ record DeclaredTopic(
                         () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), edits, now)))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
         if (applied.isPresent() || !reconciler.skips(this)) {
-            Supplier<TopicDefinition> planned = () -> planned(applied, reconciler.changes().editsOf(this), now);
+            Supplier<TopicDefinition> planned =
+                    () -> planned(applied, reconciler.changes().editsOf(this), now);
             DeclaredSubscription.RECONCILER.apply(topics, key, planned, subscriptions, reconciler);
         }
     }
@@ -165,7 +168,10 @@ record DeclaredTopic(
         List<Difference> differences = new ArrayList<>();
         for (String name : TopicReader.ATTRIBUTES) {
             if (edits.touches(name) && !TopicDefinitions.agree(key, present, changed, name)) {
-                differences.add(Difference.between(name, present.attributes().get(name), changed.attributes().get(name)));
+                differences.add(Difference.between(
+                        name,
+                        present.attributes().get(name),
+                        changed.attributes().get(name)));
             }
         }
         Map<String, String> allTags = edits.applyToTags(present.tags(), tags);
@@ -173,7 +179,8 @@ record DeclaredTopic(
                 .distinct()
                 .sorted()
                 .filter(tag -> !Objects.equals(present.tags().get(tag), allTags.get(tag)))
-                .forEach(tag -> differences.add(Difference.between(Edits.tagKey(tag), present.tags().get(tag), allTags.get(tag))));
+                .forEach(tag -> differences.add(
+                        Difference.between(Edits.tagKey(tag), present.tags().get(tag), allTags.get(tag))));
         return differences;
     }
 }

@@ -50,10 +50,12 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
             Function<QueueKey, Optional<Queue>> server, BiPredicate<Location, QueueKey> isAssumed, Problems problems) {
         Function<QueueKey, Optional<DeadLetterCandidate>> targets = key -> declared(key)
                 .or(() -> server.apply(key)
-                        .map(found -> new DeadLetterCandidate(found.kind(), found.definition().attributes())));
+                        .map(found -> new DeadLetterCandidate(
+                                found.kind(), found.definition().attributes())));
         for (DeclaredQueue queue : queues.values()) {
             QueueKey target = queue.deadLetterQueue();
-            if (target != null && (targets.apply(target).isPresent() || !isAssumed.test(queue.redriveLocation(), target))) {
+            if (target != null
+                    && (targets.apply(target).isPresent() || !isAssumed.test(queue.redriveLocation(), target))) {
                 checkDeadLetterQueue(queue, targets, problems);
             }
             queue.destinations().forEach((forwarding, destination) -> {
@@ -68,7 +70,9 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         }
         Function<QueueKey, List<QueueKey>> next = key -> destinations(
                 key,
-                server.apply(key).map(queue -> Forwarding.of(queue.definition())).orElse(Map.of()));
+                server.apply(key)
+                        .map(queue -> Forwarding.of(queue.definition()))
+                        .orElse(Map.of()));
         checkForCycles("copyTo and moveTo", DeclaredQueue::destinationLocations, next, problems);
     }
 

@@ -116,11 +116,12 @@ public final class SqsSection implements ApiSection {
             for (DeclaredQueue queue : queues) {
                 check.queue(queue.key())
                         .filter(present -> !external.contains(queue.key()))
-                        .ifPresent(present -> check.problems().check(
-                                queue.location(),
-                                AwsException.class,
-                                () -> new QueueChange(queue, present, check.editsOf(queue))
-                                        .applyTo(present.definition())));
+                        .ifPresent(present -> check.problems()
+                                .check(
+                                        queue.location(),
+                                        AwsException.class,
+                                        () -> new QueueChange(queue, present, check.editsOf(queue))
+                                                .applyTo(present.definition())));
             }
         }
 

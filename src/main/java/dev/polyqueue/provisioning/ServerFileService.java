@@ -6,22 +6,23 @@ import dev.polyqueue.engine.rollcall.RollCallService;
 import dev.polyqueue.engine.transaction.DefinitionLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Applies this server's own files when it starts, and knows what that has left undone. */
 @Component
-public class ServerFiles {
+public class ServerFileService {
 
     private static final int MAX_PROBLEMS = 100;
 
     /** For a second look at the files. The start has already decided whether an earlier version could return. */
-    private static final Occasion REVIEW = new Occasion(true, version -> true);
+    private static final Occasion REVIEW = new Occasion(true, (_, _) -> true);
 
     private final AppliedFileService records;
     private final RollCallService rollCall;
@@ -33,7 +34,8 @@ public class ServerFiles {
     private List<String> problems = List.of();
     private long reviewedChange;
 
-    ServerFiles(AppliedFileService records, RollCallService rollCall, DefinitionLimit limit, QueueService queues) {
+    ServerFileService(
+            AppliedFileService records, RollCallService rollCall, DefinitionLimit limit, QueueService queues) {
         this.records = records;
         this.rollCall = rollCall;
         this.limit = limit;
@@ -45,8 +47,12 @@ public class ServerFiles {
      * @throws dev.polyqueue.platform.settings.InvalidSettingException if they conflict with what exists
      */
     void start(GivenFiles given, Function<Occasion, FileApplier> applier) {
-        Supplier<Set<String>> running = SingletonSupplier.of(() -> rollCall.call().files());
-        Occasion start = new Occasion(true, version -> running.get().contains(version));
+        Map<String, Set<String>> running = new HashMap<>();
+        Occasion start = new Occasion(
+                true,
+                (record, version) -> running.computeIfAbsent(
+                                record.id().toString(), id -> rollCall.call(id).files())
+                        .contains(record.qualified(version)));
         List<Step> steps = records.exclusively(() -> {
             FileApplier run = applier.apply(start);
             List<Step> done = new ArrayList<>();
