@@ -59,6 +59,7 @@ final class AdminStory extends Story {
 
     @Override
     void learnFrom(Operation operation, Operation.Example example, Answer answer) {
+        super.learnFrom(operation, example, answer);
         if (operation.id().equals("listMessages")) {
             know("0.1797740548791.1", answer.json().at("/messages/0/key").stringValue());
             know(
