@@ -2,14 +2,13 @@ package dev.polyqueue.platform.database;
 
 import dev.polyqueue.platform.postgres.Disk;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The bundled PostgreSQL. */
 final class EmbeddedDatabase implements DatabaseSource {
@@ -43,10 +42,9 @@ final class EmbeddedDatabase implements DatabaseSource {
 
     /** Its earlier servers have all stopped, so no roll call needs to wait for one that was killed. */
     private static void forgetServers(Database database) {
-        try (Connection connection = database.connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(FORGET_SERVERS);
-        } catch (SQLException e) {
+        try {
+            JdbcClient.create(database.dataSource()).sql(FORGET_SERVERS).update();
+        } catch (DataAccessException e) {
             log.debug("Cannot forget the earlier servers, which the next roll call will do", e);
         }
     }
