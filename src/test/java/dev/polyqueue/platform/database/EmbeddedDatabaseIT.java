@@ -7,6 +7,7 @@ import dev.polyqueue.testing.DataDirectory;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
+@Slow
 class EmbeddedDatabaseIT {
 
     @Test
