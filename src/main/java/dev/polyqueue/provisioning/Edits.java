@@ -3,7 +3,6 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param changed the keys whose declared values are set
  * @param removed the keys that return to their defaults
  * @param basis what the declaration was compared with
- * @param sparesMessages whether a shorter retention may be a leftover instead of somebody's decision
+ * @param sparesMessages whether a queue has messages that nobody has decided to give up for a shorter retention
  */
-public record Edits(Set<String> changed, Set<String> removed, Basis basis, boolean sparesMessages) {
+public record Edits(Set<String> changed, Set<String> removed, Basis basis, Predicate<Queue> sparesMessages) {
 
     private static final String TAG = "tag ";
 
@@ -39,7 +39,7 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, boole
 
     /** Selects all declared values and nothing else, to compare an object with its declaration. */
     public static Edits all(Declared declared) {
-        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, false);
+        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, _ -> false);
     }
 
     /** The key of a tag, for an API in which declared tags are added to the others. */
@@ -101,9 +101,9 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, boole
      * @param key the retention's key
      * @param declared the definition that the queue would get if it were new
      */
-    public Edits keepingMessages(String key, Queue present, QueueDefinition declared, EngineServices engine) {
+    public Edits keepingMessages(String key, Queue present, QueueDefinition declared) {
         boolean shortens = touches(key) && Losses.shortens(present, declared);
-        return shortens && (removed.contains(key) || (sparesMessages && Losses.count(present, engine) > 0))
+        return shortens && (removed.contains(key) || sparesMessages.test(present))
                 ? new Edits(without(changed, key), without(removed, key), basis, sparesMessages)
                 : this;
     }

@@ -2,6 +2,7 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.applied.AppliedFileService;
 import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
@@ -10,7 +11,9 @@ import dev.polyqueue.provisioning.DeclaredQueues.Contents;
 import dev.polyqueue.provisioning.RecordFinder.Match;
 import dev.polyqueue.provisioning.Step.Action;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,6 +37,8 @@ final class FileApplier {
     private final List<Function<DeclarationId, Optional<String>>> titleFinders;
     private final FileChanges changes;
     private final FileCheck check;
+    private final Map<Long, Boolean> hasMessagesById = new HashMap<>();
+    private boolean isAtomic;
 
     /** @param occasion null to apply all of the files and record nothing */
     FileApplier(
@@ -56,9 +61,10 @@ final class FileApplier {
                         declared,
                         records().all().stream().map(FileRecord::of).toList(),
                         occasion,
-                        id -> titleOf(id).isPresent());
+                        id -> titleOf(id).isPresent(),
+                        this::hasMessages);
         this.check = FileCheck.run(contents.declarations(), engine, changes);
-        checkLeftoverTriggers(declared);
+        checkLeftoverTriggers();
     }
 
     private AppliedFileService records() {
@@ -71,26 +77,24 @@ final class FileApplier {
                 .findFirst();
     }
 
+    /** A transaction cannot count, so it goes by the plan before it, and spares a queue that the plan has not seen. */
+    private boolean hasMessages(Queue queue) {
+        return hasMessagesById.computeIfAbsent(queue.id(), _ -> isAtomic || Losses.count(queue, engine) > 0);
+    }
+
     /** A subscription that stays only gets copies, but a trigger that stays would compete with its successor. */
-    private void checkLeftoverTriggers(List<Declared> declared) {
+    private void checkLeftoverTriggers() {
         for (DeclarationId left : changes.leftovers().keySet()) {
-            if (!left.isTrigger()) {
-                continue;
-            }
-            declared.stream()
-                    .filter(each -> each.id().isTrigger())
-                    .filter(each -> each.id().root().equals(left.root())
-                            || each.id().function().equals(left.function()))
-                    .filter(each -> titleOf(each.id()).isEmpty())
+            changes.successorsOf(left)
                     .forEach(each -> check.problems()
                             .add(
                                     each.location(),
                                     "this trigger may be meant to replace the "
                                             + titleOf(left).orElseThrow()
                                             + ", or that may be another application's: a file without a name declared"
-                                            + " it at this path. If this is an edit, first use the earlier file once"
-                                            + " with a name, such as \"name: shop\", or delete that trigger. Otherwise,"
-                                            + " give each application's file its own name"));
+                                            + " it at this path. If this is an edit, delete that trigger, or first use"
+                                            + " the earliest such file once with a name, such as \"name: shop\"."
+                                            + " Otherwise, give each application's file its own name"));
         }
     }
 
@@ -124,8 +128,12 @@ final class FileApplier {
         return done;
     }
 
-    /** Like {@link #apply}, but a failure changes nothing. The listener gets the steps once all are committed. */
+    /**
+     * Like {@link #apply}, but a failure changes nothing. It follows a {@link #plan}, and the listener gets the steps
+     * once all are committed.
+     */
     Plan applyAtomically(Consumer<Step> listener) {
+        isAtomic = true;
         List<Plan> attempts = new ArrayList<>();
         engine.beans()
                 .getBean(FunctionService.class)
@@ -140,6 +148,7 @@ final class FileApplier {
         throwIfRefused();
         save(changes.recordsBefore());
         Plan done = reconcile(false, listener);
+        changes.overruled().forEach(record -> records().revise(record.toStored()));
         save(changes.recordsAfter());
         return done;
     }
@@ -202,7 +211,10 @@ final class FileApplier {
                         file + " is outdated, because " + match.outdated()
                                 + ". This server has changed nothing for"
                                 + " it. Give the server the current file, or return to this one with the apply"
-                                + " command"));
+                                + " command"
+                                + (match.file().origin().name() == null
+                                        ? ". Name the file first, by applying its current version with a name"
+                                        : "")));
             }
         }
         changes.waitingFiles()

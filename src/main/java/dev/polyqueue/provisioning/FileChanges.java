@@ -1,5 +1,6 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Edits.Basis;
@@ -7,7 +8,6 @@ import dev.polyqueue.provisioning.FileRecord.Content;
 import dev.polyqueue.provisioning.RecordFinder.Match;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +29,20 @@ public final class FileChanges {
 
     /** For files that tests send. They have no records, so all their values are set, and nothing is removed. */
     static final FileChanges UNRECORDED = new FileChanges(
-            new GivenFiles(List.of(), List.of(), List.of()), List.of(), List.of(), Occasion.COMMAND, id -> false);
+            new GivenFiles(List.of(), List.of(), List.of()),
+            List.of(),
+            List.of(),
+            Occasion.COMMAND,
+            _ -> false,
+            _ -> false);
 
-    /** Stands for a value that an unfinished run may or may not have set. It equals no digest. */
+    /** Stands for a value that an unfinished run or another file may have changed. It equals no digest. */
     static final String UNKNOWN = "";
 
     private final Occasion occasion;
+    private final List<Declared> declared;
+    private final Predicate<DeclarationId> exists;
+    private final Predicate<Queue> hasMessages;
     private final Function<String, Source> sourceOf;
     private final List<Match> all;
 
@@ -42,6 +50,10 @@ public final class FileChanges {
     private final List<Match> files;
 
     private final List<FileRecord> others;
+
+    /** The unnamed others at a file's path, by ID. Each may be its earlier version's, or another application's. */
+    private final Map<UUID, LoadedFile> doubtful = new HashMap<>();
+
     private final Map<DeclarationId, LoadedFile> leftovers = new LinkedHashMap<>();
     private final Set<UUID> superseded = new HashSet<>();
     private final boolean isOptionalFileGone;
@@ -52,6 +64,8 @@ public final class FileChanges {
     /** The records whose other versions no start may return to, even when the servers with this one are down. */
     private final Set<UUID> retiring;
 
+    private final List<FileRecord> overruled;
+
     /**
      * @param records with the most recently applied file first
      * @param exists tells whether a subscription or trigger exists
@@ -61,15 +75,19 @@ public final class FileChanges {
             List<Declared> declared,
             List<FileRecord> records,
             Occasion occasion,
-            Predicate<DeclarationId> exists) {
+            Predicate<DeclarationId> exists,
+            Predicate<Queue> hasMessages) {
         this.occasion = occasion;
+        this.declared = declared;
+        this.exists = exists;
+        this.hasMessages = hasMessages;
         this.sourceOf = given.sourceFinder();
         this.all = new RecordFinder(LoadedFile.allOf(given, declared), records, occasion, exists).matchAll();
         this.files = all.stream().filter(match -> match.outdated() == null).toList();
         Set<UUID> own = files.stream().map(match -> match.previous().id()).collect(Collectors.toSet());
         this.others =
                 records.stream().filter(record -> !own.contains(record.id())).toList();
-        findLeftovers(exists);
+        findLeftovers();
         this.returned = files.stream()
                 .filter(match -> occasion.isStart()
                         && match.previous().hasHad(match.file().version())
@@ -82,20 +100,19 @@ public final class FileChanges {
                 .collect(Collectors.toSet());
         List<String> missing = given.missing().stream().map(Source::absolute).toList();
         this.isOptionalFileGone = others.stream().anyMatch(record -> missing.contains(record.path()));
+        this.overruled = others.stream()
+                .filter(record -> doubtful.containsKey(record.id()))
+                .flatMap(record -> overrule(record).stream())
+                .toList();
     }
 
     private boolean isRollout(Match match) {
         FileRecord record = match.previous();
-        return !record.isAtVersion(match.file().version())
-                && occasion.runsAny(record, record.content().versions());
+        return !record.isAtVersion(match.file().version()) && occasion.runs(record);
     }
 
-    /**
-     * An unnamed record at a file's path may be that of its earlier version. It counts as another file's only while a
-     * subscription or trigger exists that it alone has.
-     */
-    private void findLeftovers(Predicate<DeclarationId> exists) {
-        Map<FileRecord, LoadedFile> doubtful = new IdentityHashMap<>();
+    /** A doubtful record counts as another file's only while a subscription or trigger exists that it alone has. */
+    private void findLeftovers() {
         for (FileRecord record : others) {
             if (record.name() == null
                     && all.stream().noneMatch(match -> match.previous().id().equals(record.id()))) {
@@ -103,27 +120,73 @@ public final class FileChanges {
                         .map(Match::file)
                         .filter(file -> file.liesAt(record))
                         .findFirst()
-                        .ifPresent(file -> doubtful.put(record, file));
+                        .ifPresent(file -> doubtful.put(record.id(), file));
             }
         }
-        List<FileRecord> certain =
-                others.stream().filter(record -> !doubtful.containsKey(record)).toList();
+        List<FileRecord> certain = others.stream()
+                .filter(record -> !doubtful.containsKey(record.id()))
+                .toList();
         for (FileRecord record : others) {
-            LoadedFile file = doubtful.get(record);
+            LoadedFile file = doubtful.get(record.id());
             if (file == null) {
                 continue;
             }
             List<DeclarationId> left = record.ids()
-                    .filter(id ->
-                            id.isRemovable() && !isDeclared(id) && previous().noneMatch(mine -> mine.has(id)))
+                    .filter(id -> id.isRemovable() && !isDeclared(id))
                     .filter(id -> certain.stream().noneMatch(other -> other.has(id)))
                     .filter(exists)
                     .toList();
-            left.forEach(id -> leftovers.putIfAbsent(id, file));
-            if (left.isEmpty()) {
+            if (left.stream().allMatch(id -> previous().anyMatch(mine -> mine.has(id)))) {
                 superseded.add(record.id());
+            } else {
+                left.forEach(id -> leftovers.putIfAbsent(id, file));
             }
         }
+    }
+
+    /**
+     * If these files change one of a doubtful record's values or replace its trigger, its file counts as an earlier
+     * version: {@code apply} or a server that is alone can return to it, and any other server says that it is outdated.
+     */
+    private Optional<FileRecord> overrule(FileRecord record) {
+        Map<String, Map<String, String>> declarations =
+                new TreeMap<>(record.content().declarations());
+        boolean isOverruled = record.ids()
+                .anyMatch(id -> id.isTrigger()
+                        && !isDeclared(id)
+                        && successorsOf(id).findAny().isPresent());
+        for (Declared each : declared) {
+            if (!record.declares(each.id()) || isOutdated(each.location())) {
+                continue;
+            }
+            Edits edits = editsOf(each);
+            Map<String, String> values = new HashMap<>(record.valuesOf(each.id()));
+            for (Map.Entry<String, String> value : values.entrySet()) {
+                Object wanted = each.values().get(value.getKey());
+                // A returning endpoint would replace the subscription
+                if (edits.touches(value.getKey())
+                        && !value.getKey().equals(RecordFinder.ENDPOINT)
+                        && (wanted == null || !DeclaredValues.digest(wanted).equals(value.getValue()))) {
+                    value.setValue(UNKNOWN);
+                    declarations.put(each.id().text(), values);
+                    isOverruled = true;
+                }
+            }
+        }
+        if (!isOverruled) {
+            return Optional.empty();
+        }
+        boolean retires = !retiring.isEmpty() || record.isInherited() || occasion.runs(record);
+        return Optional.of(new FileRecord(record.id(), null, record.path(), record.overruled(declarations, retires)));
+    }
+
+    /** The triggers that these files would create for the queue or the function of another one. */
+    Stream<Declared> successorsOf(DeclarationId old) {
+        return declared.stream()
+                .filter(each -> old.isTrigger() && each.id().isTrigger() && !isOutdated(each.location()))
+                .filter(each -> each.id().root().equals(old.root())
+                        || each.id().function().equals(old.function()))
+                .filter(each -> !exists.test(each.id()));
     }
 
     /** The other records that protect what they declare. */
@@ -182,7 +245,7 @@ public final class FileChanges {
     /** What has changed in a declaration, even if it has moved from one file to another. */
     public Edits editsOf(Declared declared) {
         if (!isRecorded()) {
-            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, false);
+            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, _ -> false);
         }
         DeclarationId id = declared.id();
         boolean isFirst = isFirst(id);
@@ -201,7 +264,7 @@ public final class FileChanges {
         removed.removeAll(keptKeys(id).keySet());
         boolean hasReturned = returned.stream().anyMatch(file -> file.declares(id));
         Basis basis = known.isEmpty() ? Basis.NOTHING : isFirst ? Basis.OTHER_FILE : Basis.OWN_FILE;
-        return new Edits(changed, removed, basis, isFirst || hasReturned);
+        return new Edits(changed, removed, basis, isFirst || hasReturned ? hasMessages : _ -> false);
     }
 
     private boolean isFirst(DeclarationId id) {
@@ -254,7 +317,7 @@ public final class FileChanges {
     }
 
     private static boolean differs(Match match) {
-        return !match.file().declarations().equals(match.previous().content().declarations());
+        return !match.previous().hasSameDeclarations(match.file());
     }
 
     private FileRecord recordBefore(Match match) {
@@ -274,6 +337,11 @@ public final class FileChanges {
             }
         });
         return record(match, previous.unfinished(declarations, announced));
+    }
+
+    /** The other records to revise once everything is applied. */
+    List<FileRecord> overruled() {
+        return overruled;
     }
 
     /** The records to store once everything is applied. */

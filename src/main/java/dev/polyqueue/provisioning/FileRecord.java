@@ -100,6 +100,10 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         return content.retired != null && content.retired.contains(version);
     }
 
+    boolean hasSameDeclarations(LoadedFile file) {
+        return content.declarations.equals(file.declarations());
+    }
+
     /** Whether a release wrote it whose servers answer no roll call, and took any file at a path for an edit. */
     boolean isInherited() {
         return content.current == null && !content.versions.isEmpty();
@@ -128,6 +132,22 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
                 content.versions,
                 content.current,
                 content.retired,
+                content.guessed,
+                content.source);
+    }
+
+    /**
+     * The content after a file that may be a later version has changed some of what it declares.
+     *
+     * @param retires whether no start may return to any of its versions
+     */
+    Content overruled(Map<String, Map<String, String>> declarations, boolean retires) {
+        return new Content(
+                declarations,
+                content.announced,
+                content.versions,
+                content.current,
+                retires ? Set.copyOf(content.versions) : content.retired,
                 content.guessed,
                 content.source);
     }

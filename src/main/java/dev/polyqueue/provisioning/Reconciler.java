@@ -239,6 +239,9 @@ public final class Reconciler {
 
     /** Whether an object that the files have dropped may be removed. If another file declares it, reports that. */
     public boolean mayRemove(DeclarationId dropped, String title) {
+        if (changes.leftovers().containsKey(dropped)) {
+            return false; // reported with the other leftovers
+        }
         Optional<String> other = changes.otherFileOf(dropped);
         other.ifPresent(file -> reportKept(title, file));
         return other.isEmpty();

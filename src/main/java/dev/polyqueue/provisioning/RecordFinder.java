@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordFinder {
 
     /** An MNS subscription keeps its ID when this value changes, although it is replaced. */
-    private static final String ENDPOINT = "Endpoint";
+    static final String ENDPOINT = "Endpoint";
 
     private final List<LoadedFile> files;
     private final List<FileRecord> unclaimed;
@@ -64,7 +64,10 @@ final class RecordFinder {
                 .filter(record -> Objects.equals(record.name(), file.origin().name()))
                 .findFirst()
                 .or(() -> atPath(file)
-                        .filter(record -> record.name() == null && record.ids().allMatch(declared::contains))
+                        .filter(record -> record.name() == null
+                                && record.ids()
+                                        .allMatch(
+                                                id -> declared.contains(id) || (id.isRemovable() && !exists.test(id))))
                         .max(Comparator.comparingLong(record -> record.ids().count())));
     }
 
@@ -97,11 +100,17 @@ final class RecordFinder {
 
     private Optional<String> whyOutdated(LoadedFile file, FileRecord record) {
         String version = file.version();
-        if (!occasion.isStart() || !record.hasHad(version) || record.isAtVersion(version)) {
+        if (!occasion.isStart() || !record.hasHad(version)) {
             return Optional.empty();
         }
         if (record.hasRetired(version)) {
             return Optional.of("apply or a rollout has replaced it with a later version");
+        }
+        if (record.isAtVersion(version)) {
+            boolean isOverruled = record.name() == null && !record.hasSameDeclarations(file);
+            return isOverruled && atPath(file).anyMatch(occasion::runs)
+                    ? Optional.of("another server has started with other values at its path")
+                    : Optional.empty();
         }
         if (file.origin().name() == null && record.name() != null) {
             return Optional.of("a later version has the name " + record.name());
@@ -155,17 +164,14 @@ final class RecordFinder {
         if (looksLikeAnotherApplication(file, record)) {
             return true;
         }
-        if (dropped(record).findAny().isEmpty()) {
+        if (dropped(record).noneMatch(exists)) {
             return false;
         }
         // The path of a sent file proves nothing, and another directory's only if a trigger moves
         boolean isLocated = occasion.isStart()
                 && (record.path().equals(file.origin().path())
                         || dropped(record).anyMatch(id -> isMoved(file, record, id)));
-        return !isLocated
-                || (!atRisk(file, record).isEmpty()
-                        && (record.isInherited()
-                                || occasion.runsAny(record, record.content().versions())));
+        return !isLocated || (!atRisk(file, record).isEmpty() && (record.isInherited() || occasion.runs(record)));
     }
 
     /** Whether the file would remove something, and differs from the record as two applications' files would. */

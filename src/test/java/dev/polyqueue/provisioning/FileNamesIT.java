@@ -93,7 +93,7 @@ class FileNamesIT extends RestartFixture {
         String file = "mns: {topics: [{name: t, subscriptions: [{name: s, Endpoint: 'mail:%s'}]}]}";
         start(file.formatted("a"));
 
-        start(file.formatted("b"));
+        List.of("b", "a", "b").forEach(application -> start(file.formatted(application)));
 
         assertThat(state()).contains("mail:a");
         assertThat(problems()).singleElement().asString().contains("cannot be changed to mail:b");
@@ -148,6 +148,38 @@ class FileNamesIT extends RestartFixture {
 
         start(NAMED + TRIGGER.formatted("q", "old"));
         assertThat(start(NAMED + TRIGGER.formatted("q", "new"))).contains("Removed trigger from q to old");
+    }
+
+    @Test
+    void aTriggerThatTwoUnnamedFilesShareNeverCompetesWithItsSuccessor() {
+        String file = """
+                sqs: {queues: [{name: a}, {name: b}]}
+                sns: {topics: [{name: t, subscriptions: [{queue: %s}]}]}
+                lambda: {functions: [{name: f, triggers: [{queue: %s}]}]}
+                """;
+        start(file.formatted("x", "a"));
+        start(file.formatted("y", "a"));
+        String before = state();
+
+        assertThatThrownBy(() -> start(file.formatted("y", "b")))
+                .hasMessageContainingAll("trigger from a to f", "delete that trigger");
+        assertThat(state()).isEqualTo(before);
+
+        deleteTrigger("a", "f");
+        start(file.formatted("y", "b"));
+        assertThat(state()).contains("queue: b", "queue: x").doesNotContain("queue: a");
+    }
+
+    @Test
+    void aSingleServersValuesFollowBranchesThatLookLikeTwoApplications() {
+        String file = """
+                sqs: {queues: [{name: q, DelaySeconds: %1$d}]}
+                sns: {topics: [{name: t, subscriptions: [{queue: q%1$d}]}]}
+                """;
+        for (int delay : List.of(5, 9, 5, 9)) {
+            assertThat(start(file.formatted(delay))).doesNotContain("Removed", "is outdated", DIFFERS);
+            assertThat(state()).contains("DelaySeconds: " + delay);
+        }
     }
 
     /** A process cannot change its working directory, so the record is moved to the earlier release's instead. */

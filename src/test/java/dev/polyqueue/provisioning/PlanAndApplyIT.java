@@ -248,6 +248,61 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     @Test
+    void takingOverQueuesShortensTheRetentionOfTheEmptyOnes() {
+        String file = "sqs: {queues: [{name: a, %1$s}, {name: b, %1$s}]}\nmns: {queues: [{name: c, %1$s}]}";
+        start(file.formatted("MessageRetentionPeriod: 600"));
+        forgetRecords();
+        sqs.sendMessage(
+                message -> message.queueUrl(server.url() + "/000000000000/a").messageBody("m"));
+
+        assertThat(apply(NAMED + file.formatted("MessageRetentionPeriod: 120")))
+                .contains("= keep SQS queue a", "Applied: 0 created, 2 changed");
+
+        assertThat(state()).containsOnlyOnce("MessageRetentionPeriod: 600");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, true", "false, false", "true, false"})
+    void aTriggerThatWasDeletedToLetApplyReplaceItStaysReplaced(boolean gainsName, boolean keepsFunction) {
+        String file =
+                "sqs: {queues: [{name: a}, {name: b}]}\nlambda: {functions: [{name: %s, triggers: [{queue: %s}]}]}";
+        String old = file.formatted("f", "a");
+        String edited =
+                (gainsName ? NAMED : "") + (keepsFunction ? file.formatted("f", "b") : file.formatted("g", "a"));
+        start(old);
+        assertThat(run(1, "apply", clientFile(edited), "--yes")).contains("delete that trigger");
+        deleteTrigger("a", "f");
+
+        assertThat(apply(edited).contains("is new to this server")).isNotEqualTo(keepsFunction);
+
+        String after = state();
+        assertThat(start(old)).contains("is outdated");
+        assertThat(state()).isEqualTo(after).containsOnlyOnce("queue: ");
+    }
+
+    @Test
+    void anUnnamedFilesValuesGoBackAndForthWithApplyButNotWithARestart() {
+        String first = BEFORE.replace("{name: a}", "{name: a, DelaySeconds: 3}");
+        start(first);
+        start(AFTER);
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(apply(first)).contains("DelaySeconds 5 -> 3", "= leave");
+            assertThat(start(AFTER)).contains("is outdated", "Name the file first");
+            assertThat(start(first)).doesNotContain("is outdated");
+            assertThat(state()).contains("DelaySeconds: 3", "queue: b");
+
+            assertThat(apply(AFTER)).contains("DelaySeconds 3 -> 5");
+            assertThat(start(first)).contains("is outdated");
+            assertThat(state()).contains("DelaySeconds: 5");
+        }
+
+        apply(NAMED + AFTER);
+        assertThat(apply(NAMED + first)).contains("Applied: 0 created, 1 changed, 1 removed");
+        assertThat(start(first)).doesNotContain("is outdated");
+    }
+
+    @Test
     void aPlanDoesNotRevealTheServersTemplateParameters() {
         Path template = clientFile("""
                 Parameters: {X: {Type: String, Default: plain}}

@@ -1,5 +1,8 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
@@ -59,6 +62,13 @@ abstract class RestartFixture {
 
     void forgetRecords() {
         server.database().jdbc().update("DELETE FROM applied_file");
+    }
+
+    void deleteTrigger(String queue, String function) {
+        FunctionService functions = server.bean(FunctionService.class);
+        QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", queue);
+        functions.deleteMapping(
+                functions.findMapping(key, function).orElseThrow().id());
     }
 
     Path file(String name, String text) {

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -174,6 +175,32 @@ class RolloutIT {
         QueueFileFixture.restart(first, file(true, "a", "b").toString());
         QueueFileFixture.restart(second, file(true).toString());
         assertThat(subscribed()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnnamedFileThatMayBeAnEarlierVersionDoesNotTakeAValueBack(boolean isRollout) {
+        String text = "sns: {topics: [{name: %1$s, DisplayName: %2$s, subscriptions: [{queue: %1$s%2$s}]}]}";
+        BiConsumer<TestServer, String> start = (server, version) -> QueueFileFixture.restart(
+                server,
+                QueueFileFixture.file(folder, "queues.yaml", text.formatted(prefix, version))
+                        .toString());
+        start.accept(first, "a");
+        if (isRollout) {
+            start.accept(second, "b");
+            restartWithoutFiles(second);
+        } else {
+            restartWithoutFiles(first);
+            start.accept(second, "b");
+        }
+
+        start.accept(first, "a");
+
+        assertThat(QueueFileFixture.problems(first.url()))
+                .singleElement()
+                .asString()
+                .contains("is outdated");
+        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test

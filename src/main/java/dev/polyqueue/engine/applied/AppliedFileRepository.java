@@ -21,6 +21,8 @@ class AppliedFileRepository {
                   applied_at = EXCLUDED.applied_at
             """;
 
+    private static final String REVISE = "UPDATE applied_file SET content = :content WHERE id = :id";
+
     private static final String REMOVE_OLDEST = """
             DELETE FROM applied_file WHERE id IN (
                 SELECT id FROM applied_file WHERE name IS NULL AND applied_at <> :now
@@ -56,6 +58,10 @@ class AppliedFileRepository {
                 .param("content", file.content())
                 .param("now", now)
                 .update();
+    }
+
+    void revise(AppliedFile file) {
+        jdbc.sql(REVISE).param("id", file.id()).param("content", file.content()).update();
     }
 
     /** @param kept how many records without a name stay besides those that were saved at this time */

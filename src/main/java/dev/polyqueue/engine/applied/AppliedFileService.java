@@ -75,6 +75,12 @@ public class AppliedFileService {
         return repository.names();
     }
 
+    /** Changes a record's content, although its file has not been applied. */
+    @Transactional
+    public void revise(AppliedFile file) {
+        repository.revise(file);
+    }
+
     /** Stores some records, and forgets the oldest unnamed others if there are too many. */
     @Transactional
     public void save(List<AppliedFile> files) {

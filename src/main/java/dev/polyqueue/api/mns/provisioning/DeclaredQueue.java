@@ -184,7 +184,7 @@ record DeclaredQueue(
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
                 (present, edits) -> Change.of(
                                 present.definition(),
-                                changesFor(edits.keepingMessages(RETENTION, present, definition(), engine)),
+                                changesFor(edits.keepingMessages(RETENTION, present, definition())),
                                 DeclaredQueue::valueOf,
                                 change -> queues.change(key, change))
                         .losing(RETENTION, () -> Losses.ofRetention(present, definition(), engine)),
