@@ -65,7 +65,7 @@ class YamlMistakesTest {
             - a                           | q.yaml:1:1: the file must be a mapping, not a list
             hello                         | q.yaml:1:1: the file must be a mapping, not "hello"
             sq: {}                        | q.yaml:1:1: unknown key "sq"; did you mean "sqs"?
-            rabbitmq: {}                  | q.yaml:1:1: unknown key "rabbitmq"; valid keys for the file are sqs, lambda, sns, oci, mns
+            rabbitmq: {}                  | q.yaml:1:1: unknown key "rabbitmq"; valid keys for the file are name, sqs, lambda, sns, oci, mns
             sqs: {queues: orders}         | q.yaml:1:15: queues must be a list, not "orders"
             sqs: {queues: [orders]}       | q.yaml:1:16: an SQS queue must be a mapping, not "orders"
             sqs: &a {queues: [*a]}        | q.yaml:1:6: this alias refers to itself

@@ -13,8 +13,11 @@ import org.springframework.stereotype.Repository;
 class RunningServerRepository {
 
     private static final String JOIN = """
-            INSERT INTO running_server (id, files, joined_at) VALUES (:id, :files, :now)
-            ON CONFLICT (id) DO UPDATE SET files = EXCLUDED.files
+            INSERT INTO running_server (id, files, asked, answered, joined_at)
+            VALUES (:id, :files, DEFAULT, DEFAULT, :now)
+            ON CONFLICT (id) DO UPDATE
+              SET files = EXCLUDED.files, asked = running_server.asked, answered = running_server.answered,
+                  joined_at = running_server.joined_at
             """;
 
     /** Killed servers would otherwise stay until the next roll call, which may never come. */

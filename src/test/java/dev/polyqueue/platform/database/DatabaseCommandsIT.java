@@ -358,6 +358,7 @@ class DatabaseCommandsIT {
             """)
     void aReadingRoleBacksUpEverythingOrNothing(String restriction, String message) throws IOException {
         TestDatabase database = filledAtVersion1();
+        migrate(database, "latest");
         TestDatabase reader = newRole(database, "reader");
         database.jdbc().execute("""
                 GRANT SELECT ON ALL TABLES IN SCHEMA public TO %1$s; GRANT SELECT ON ALL SEQUENCES IN SCHEMA public TO %1$s
