@@ -54,10 +54,10 @@ clean_up() {
 }
 trap clean_up EXIT
 
-# The lease command uses the user's cache. Its server ends when descriptor 3, its standard input, is closed
+# The server ends when descriptor 3, its standard input, is closed
 start_server() {
   mkfifo "$scratch/input"
-  POLYQUEUE_EPHEMERAL=true java "${quick_start[@]}" -jar "${POLYQUEUE_JAR:-$cache/polyqueue.jar}" lease \
+  java "${quick_start[@]}" -jar "${POLYQUEUE_JAR:-$cache/polyqueue.jar}" --polyqueue.ephemeral=true \
     > "$scratch/server.log" 2>&1 < "$scratch/input" &
   server=$!
   exec 3> "$scratch/input"

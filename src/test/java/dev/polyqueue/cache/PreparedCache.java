@@ -1,5 +1,7 @@
 package dev.polyqueue.cache;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
 import dev.polyqueue.testing.TrainedJar;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,15 +16,17 @@ public final class PreparedCache {
     public static void fill(Path directory, Path jar) throws IOException {
         UserCache cache = UserCache.open(directory).orElseThrow();
         CachedJar cached = new CachedJar(jar, cache);
-        Path extracted = link(cache, cached.extractedEntry(), CachedJar.JAR, TrainedJar.jar());
+        // With a link, Java would know each library under two URLs, and refuse those with sealed packages
+        Path extracted = cache.findOrCreate(
+                        cached.extractedEntry(),
+                        entry -> Files.copy(TrainedJar.jar(), entry.resolve(CachedJar.JAR), COPY_ATTRIBUTES))
+                .orElseThrow()
+                .resolve(CachedJar.JAR);
         Files.createSymbolicLink(
                 extracted.resolveSibling(TrainedJar.LIBRARIES), TrainedJar.jar().resolveSibling(TrainedJar.LIBRARIES));
-        link(cache, cached.archiveEntry(extracted), CachedJar.ARCHIVE, TrainedJar.aotCache());
-    }
-
-    private static Path link(UserCache cache, String entry, String file, Path target) {
-        return cache.findOrCreate(entry, directory -> Files.createSymbolicLink(directory.resolve(file), target))
-                .orElseThrow()
-                .resolve(file);
+        cache.findOrCreate(
+                        cached.archiveEntry(extracted),
+                        entry -> Files.createSymbolicLink(entry.resolve(CachedJar.ARCHIVE), TrainedJar.aotCache()))
+                .orElseThrow();
     }
 }

@@ -67,7 +67,7 @@ class DeclaredQueuesIT {
             assertMns(server);
         }
         assertThat(output)
-                .contains("Created SQS queue orders (" + file + ":4:7)")
+                .contains("Created SQS queue orders (" + file + ":5:7)")
                 .contains("Created OCI consumer group large sums in billing (" + file)
                 .contains("Created MNS subscription to-web to news (" + file)
                 .contains("Applied " + file + ": 17 created, 0 changed, 0 unchanged");

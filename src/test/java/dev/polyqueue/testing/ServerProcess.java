@@ -326,7 +326,7 @@ public final class ServerProcess implements AutoCloseable {
         throw new IllegalStateException("No port is free");
     }
 
-    private static List<String> command(List<String> program) {
+    static List<String> command(List<String> program) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));

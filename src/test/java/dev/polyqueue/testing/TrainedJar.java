@@ -19,7 +19,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The compiled server as a jar with an AOT cache, which halves the processor time of a start. Java cannot cache classes
- * from a directory. Both files are made on first use, by the same training as in the image.
+ * from a directory. Both files are made on first use. The training is only a start, because the image's, with its
+ * requests, costs four times as much.
  */
 public final class TrainedJar {
 
@@ -81,23 +82,21 @@ public final class TrainedJar {
     }
 
     private static Path train() {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String jar = jar().toString();
         Path cache = DIRECTORY.resolve("polyqueue.aot");
         Path log = Path.of("target", "training.log");
+        List<String> command = ServerProcess.command(List.of(
+                "-XX:+BytecodeVerificationRemote", // Java caches only verified classes
+                "-XX:AOTCacheOutput=" + cache,
+                "-XX:-AOTAdapterCaching", // as in Training
+                "-jar",
+                jar().toString(),
+                "--polyqueue.ephemeral=true"));
         try {
-            Process training = TestEnvironment.process(
-                            java,
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            jar,
-                            "dev.polyqueue.cache.Training",
-                            jar,
-                            cache.toString(),
-                            System.getProperty("java.io.tmpdir"))
+            Process training = TestEnvironment.process(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
+            training.getOutputStream().close(); // ends the server as soon as it is ready
             try {
                 assertThat(training.onExit()).as("see %s", log).succeedsWithin(MAX_TRAINING);
             } finally {
