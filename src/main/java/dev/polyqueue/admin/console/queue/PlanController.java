@@ -105,7 +105,7 @@ class PlanController {
      * @param plan the ID of the plan to apply
      */
     @PostMapping("/_polyqueue/queue-file/apply")
-    Plan applyQueueFiles(@RequestParam String plan, @RequestBody @Valid QueueFileSet body, HttpServletRequest request) {
+    Plan applyQueueFiles(@RequestBody @Valid QueueFileSet body, @RequestParam String plan, HttpServletRequest request) {
         // On the request's thread, because it can outlast the timeout of an asynchronous request
         if (!applying.tryAcquire()) {
             throw new OverloadedException();
