@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.cache.PreparedCache;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.ThinJar;
 import java.io.IOException;
@@ -80,7 +79,6 @@ final class TestRuns {
         try (OutputStream output = Files.newOutputStream(jar)) {
             ThinJar.writeTo(output);
         }
-        PreparedCache.fill(cache.resolve("polyqueue"), jar);
         Files.writeString(project.resolve("test_waits.py"), PYTEST_TEST);
         Files.writeString(project.resolve("waits.test.js"), NODE_TEST);
     }

@@ -22,11 +22,9 @@ import org.springframework.util.function.SingletonSupplier;
  * from a directory. Both files are made on first use. The training is only a start, because the image's, with its
  * requests, costs four times as much.
  */
-public final class TrainedJar {
+final class TrainedJar {
 
-    /** The directory beside the jar. */
-    public static final String LIBRARIES = "lib";
-
+    private static final String LIBRARIES = "lib";
     private static final Duration MAX_TRAINING = Duration.ofMinutes(8);
     private static final Path DIRECTORY = Path.of("target", "trained-jar").toAbsolutePath();
     private static final Supplier<Path> JAR = SingletonSupplier.of(TrainedJar::pack);
@@ -34,19 +32,11 @@ public final class TrainedJar {
 
     private TrainedJar() {}
 
-    public static Path jar() {
-        return JAR.get();
-    }
-
-    public static Path aotCache() {
-        return CACHE.get();
-    }
-
     /** The arguments with which {@code java} runs the server. Only a long run wins back the time of the training. */
     static List<String> program() {
         return TestSize.FULL
-                ? List.of("-XX:AOTCache=" + aotCache(), "-jar", jar().toString())
-                : List.of("-jar", jar().toString());
+                ? List.of("-XX:AOTCache=" + CACHE.get(), "-jar", JAR.get().toString())
+                : List.of("-jar", JAR.get().toString());
     }
 
     private static Path pack() {
@@ -89,7 +79,7 @@ public final class TrainedJar {
                 "-XX:AOTCacheOutput=" + cache,
                 "-XX:-AOTAdapterCaching", // as in Training
                 "-jar",
-                jar().toString(),
+                JAR.get().toString(),
                 "--polyqueue.ephemeral=true"));
         try {
             Process training = TestEnvironment.process(command)
