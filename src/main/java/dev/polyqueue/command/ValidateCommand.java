@@ -7,6 +7,7 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.QueueFiles;
 import dev.polyqueue.security.keys.KeysFile;
 import java.util.ArrayList;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,19 +56,38 @@ final class ValidateCommand implements Runnable {
             FileArguments.checkReadable(files);
             Set<String> keysFiles =
                     files.stream().filter(KeysFile::isOne).collect(Collectors.toCollection(LinkedHashSet::new));
-            checkQueueFiles(
-                    files.stream().filter(file -> !keysFiles.contains(file)).toList(), context);
+            List<String> queueFiles =
+                    files.stream().filter(file -> !keysFiles.contains(file)).toList();
             if (hasKeysOption) {
                 keysFiles.add(context.getEnvironment().getRequiredProperty(KEYS_FILE));
             }
-            keysFiles.forEach(file -> FileFormats.keysFile().check(file, context.getEnvironment()));
+            List<String> errors = new ArrayList<>();
+            collect(errors, () -> checkQueueFiles(queueFiles, context));
+            for (String file : keysFiles) {
+                collect(errors, () -> FileFormats.keysFile().check(file, context.getEnvironment()));
+            }
+            if (!errors.isEmpty()) {
+                throw new CommandException(String.join(System.lineSeparator(), errors));
+            }
             terminal.print("No errors in "
                     + Stream.concat(files.stream(), keysFiles.stream())
                             .distinct()
                             .collect(Collectors.joining(", ")));
         } catch (InvalidSettingException e) {
-            throw new CommandException(e.sentence().replaceFirst("^polyqueue\\.(queues|keys-file): ", ""), e);
+            throw new CommandException(describe(e), e);
         }
+    }
+
+    private static void collect(List<String> errors, Runnable check) {
+        try {
+            check.run();
+        } catch (InvalidSettingException e) {
+            errors.add(describe(e));
+        }
+    }
+
+    private static String describe(InvalidSettingException error) {
+        return error.sentence().replaceFirst("^polyqueue\\.(queues|keys-file): ", "");
     }
 
     private void checkQueueFiles(List<String> queueFiles, GenericApplicationContext context) {

@@ -116,13 +116,14 @@ class ValidateCommandIT {
     void aKeysFileIsCheckedWithoutShowingItsSecrets() throws Exception {
         Path valid = file("keys.yaml", "sqs: [{id: A, secret: hunter2}]\nmns: open");
         Path invalid = file("wrong.yaml", "sqs: [{id: A, secret: [hunter2]}]");
+        Path mistaken = file("mistaken.yaml", "sqs: {queus: []}");
 
         assertThat(validate(0, valid, file("q.yaml", "name: open\nsqs: {queues: [{name: a}]}")))
                 .singleElement()
                 .asString()
                 .startsWith("No errors");
-        assertThat(String.join("\n", validate(1, "--polyqueue.keys-file=" + invalid)))
-                .contains("error", invalid + ":1:23: secret must be")
+        assertThat(String.join("\n", validate(1, mistaken, "--polyqueue.keys-file=" + invalid)))
+                .contains("error", invalid + ":1:23: secret must be", mistaken + ":1:7: unknown key")
                 .doesNotContain("hunter2");
     }
 
