@@ -160,6 +160,9 @@ final class FileApplier {
     private void logSummary(Plan done) {
         contents.templates().forEach(template -> log.info("{}", template.summary()));
         done.warnings().forEach(warning -> log.warn("{}", warning));
+        if (done.unchanged() == 0 && done.steps().stream().noneMatch(Step::changesServer)) {
+            return; // as for an outdated file, which must not look applied
+        }
         long removed = done.count(Action.REMOVE);
         log.info(
                 "Applied {}: {} created, {} changed, {} unchanged{}",

@@ -201,7 +201,9 @@ class PlanAndApplyIT extends RestartFixture {
         apply(name + AFTER);
         String after = state();
 
-        assertThat(start(old)).contains("q.yaml is outdated, because apply or a rollout has replaced it");
+        assertThat(start(old))
+                .contains("q.yaml is outdated, because apply or a rollout has replaced it")
+                .doesNotContain("Applied " + old);
         assertThat(state()).isEqualTo(after).isNotEqualTo(before);
         assertThat(problems()).singleElement().asString().contains("is outdated");
 
