@@ -7,7 +7,6 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.QueueFiles;
 import dev.polyqueue.security.keys.KeysFile;
 import java.util.ArrayList;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
