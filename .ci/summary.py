@@ -63,6 +63,8 @@ if not quick or not slow:
     problems.append("One of the two tiers has no tests")
 for kind, budget in START_BUDGETS.items():
     print(f"{kind} starts: {starts[kind]} (the budget is {budget})")
+    if not starts[kind]:
+        problems.append(f"No {kind} starts were counted")
     if starts[kind] > budget:
         problems.append(f"There were more {kind} starts than START_BUDGETS in .ci/summary.py allows")
 for counter, floor in COVERAGE_FLOORS.items():
