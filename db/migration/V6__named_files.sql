@@ -10,4 +10,4 @@ CREATE TABLE running_server (
     joined_at bigint NOT NULL                       -- in real time
 );
 
-INSERT INTO schema_compatibility (version, oldest_compatible_version) VALUES ('6', '4');
+-- Older servers are not admitted: one that restarted would remove the subscriptions that a later file has added.
