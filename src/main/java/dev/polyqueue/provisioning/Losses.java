@@ -7,6 +7,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import java.util.Optional;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Says how a change can lose messages. */
@@ -19,6 +20,7 @@ public final class Losses {
     /** Empty if the key's new value loses nothing, or if that depends on the object's messages. */
     static Optional<String> of(DeclarationId object, Difference change) {
         boolean isRemoved = Difference.NONE.equals(change.to());
+        boolean isTopic = object.isOf(DeclarationId.SNS_TOPIC) || object.isOf(DeclarationId.MNS_TOPIC);
         String loss = switch (change.key()) {
             case "FilterPolicy", "FilterCriteria", "FilterTag", "filter" -> isRemoved ? null : FILTERED;
             case "FilterPolicyScope" -> FILTERED;
@@ -27,9 +29,16 @@ public final class Losses {
                 Difference.NONE.equals(change.from()) ? null : "archived messages beyond the new retention expire";
             case "RedrivePolicy", "DlqPolicy" ->
                 isRemoved && object.isSubscription() ? "messages that cannot be delivered are dropped" : null;
+            case "MaximumMessageSize" ->
+                !isTopic && isLower(change) ? "larger messages from a topic cannot be delivered" : null;
+            case "Policy" -> isTopic ? null : "messages from a topic that the policy does not admit are not delivered";
             default -> null;
         };
         return Optional.ofNullable(loss);
+    }
+
+    private static boolean isLower(Difference change) {
+        return NumberUtils.toLong(change.to(), Long.MAX_VALUE) < NumberUtils.toLong(change.from(), Long.MAX_VALUE);
     }
 
     /** The loss from a new retention period; null if it is no shorter. */

@@ -145,6 +145,22 @@ class PlanAndApplyIT extends RestartFixture {
         run(0, "plan", clientFile(file.formatted(60, "", "")));
     }
 
+    @Test
+    void aPlanMarksWhatKeepsATopicsMessagesOutOfAQueue() {
+        String file = NAMED + """
+                sqs: {queues: [{name: a, MaximumMessageSize: %1$d%2$s}]}
+                mns: {queues: [{name: a, MaximumMessageSize: %1$d}], topics: [{name: t, MaximumMessageSize: %1$d}]}
+                """;
+        start(file.formatted(4096, ""));
+
+        assertThat(plan(2, file.formatted(2048, ""))).contains("larger messages", "2 of these can lose messages");
+        assertThat(plan(2, file.formatted(8192, ""))).doesNotContain("LOSE");
+        assertThat(plan(
+                        2,
+                        file.formatted(4096, ", Policy: {Statement: [{Effect: Deny, Principal: '*', Action: '*'}]}")))
+                .contains("CAN LOSE MESSAGES: messages from a topic that the policy does not admit");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             mns: {queues: [{name: q, QueueType: fifo}]}                     | QueueType is normal and cannot be changed
