@@ -84,7 +84,7 @@ final class FileApplier {
 
     /** A subscription that stays only gets copies, but a trigger that stays would compete with its successor. */
     private void checkLeftoverTriggers() {
-        for (DeclarationId left : changes.leftovers().keySet()) {
+        for (DeclarationId left : changes.doubtfulTriggers().toList()) {
             changes.successorsOf(left)
                     .forEach(each -> check.problems()
                             .add(
@@ -92,7 +92,7 @@ final class FileApplier {
                                     "this trigger may be meant to replace the "
                                             + titleOf(left).orElseThrow()
                                             + ", or that may be another application's: a file without a name declared"
-                                            + " it at this path. If this is an edit, delete that trigger, or first use"
+                                            + " it. If this is an edit, delete that trigger, or first use"
                                             + " the earliest such file once with a name, such as \"name: shop\"."
                                             + " Otherwise, give each application's file its own name"));
         }

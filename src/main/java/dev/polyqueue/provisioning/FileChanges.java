@@ -208,6 +208,18 @@ public final class FileChanges {
         return leftovers;
     }
 
+    /** The existing triggers that these files don't declare, and that stay only because an unnamed file has them. */
+    Stream<DeclarationId> doubtfulTriggers() {
+        // A start knows where its files lie, but a sent file may be the later version of one at any path
+        Stream<DeclarationId> elsewhere = occasion.isStart()
+                ? Stream.empty()
+                : dropped(DeclarationId.TRIGGERS).stream()
+                        .filter(id -> owners().anyMatch(record -> record.name() == null && record.declares(id)))
+                        .filter(exists);
+        return Stream.concat(leftovers.keySet().stream().filter(DeclarationId::isTrigger), elsewhere)
+                .distinct();
+    }
+
     /** Whether a location is in a file that must change nothing. */
     boolean isOutdated(Location location) {
         return files.size() < all.size()
@@ -274,8 +286,7 @@ public final class FileChanges {
     private Set<String> droppedKeys(DeclarationId id) {
         Set<String> keys = new TreeSet<>();
         settled().forEach(match -> keys.addAll(match.previous().valuesOf(id).keySet()));
-        all.forEach(match -> keys.removeAll(
-                match.file().declarations().getOrDefault(id.text(), Map.of()).keySet()));
+        all.forEach(match -> keys.removeAll(match.file().valuesOf(id).keySet()));
         return keys;
     }
 

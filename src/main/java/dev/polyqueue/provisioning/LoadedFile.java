@@ -53,6 +53,11 @@ record LoadedFile(Source origin, Map<String, Map<String, String>> declarations, 
         return declarations.containsKey(id.text());
     }
 
+    /** The digests of an object's values, by key. */
+    Map<String, String> valuesOf(DeclarationId id) {
+        return declarations.getOrDefault(id.text(), Map.of());
+    }
+
     /**
      * Whether a record was made where this file lies. A release has a new working directory, so the same relative path
      * will do if both declare one function, whose triggers would otherwise add up.

@@ -3,7 +3,6 @@ package dev.polyqueue.provisioning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +67,16 @@ final class RecordFinder {
                                 && record.ids()
                                         .allMatch(
                                                 id -> declared.contains(id) || (id.isRemovable() && !exists.test(id))))
-                        .max(Comparator.comparingLong(record -> record.ids().count())));
+                        .max(Comparator.comparingLong(record -> record.ids().count())))
+                .or(() -> occasion.isStart() ? Optional.empty() : onlyTwin(file));
+    }
+
+    /** A server may have a sent file under any path, so the only unnamed record of the same version stands for it. */
+    private Optional<FileRecord> onlyTwin(LoadedFile file) {
+        List<FileRecord> twins = unclaimed.stream()
+                .filter(record -> record.name() == null && record.isAtVersion(file.version()))
+                .toList();
+        return twins.size() == 1 ? Optional.of(twins.getFirst()) : Optional.empty();
     }
 
     private Optional<FileRecord> ofUnnamed(LoadedFile file) {
@@ -80,13 +88,32 @@ final class RecordFinder {
                         .noneMatch(other -> record.name() != null
                                 && record.name().equals(other.origin().name())))
                 .toList();
-        return known.stream()
+        Optional<FileRecord> current = known.stream()
                 .filter(record -> record.isAtVersion(file.version()))
-                .findFirst()
-                .or(() -> known.stream()
-                        .filter(record -> whyOutdated(file, record).isPresent())
-                        .findFirst())
-                .or(() -> edited(file));
+                .findFirst();
+        if (current.isPresent()) {
+            return current;
+        }
+        Optional<FileRecord> later = known.stream()
+                .filter(record -> whyOutdated(file, record).isPresent())
+                .findFirst();
+        return later.isPresent() ? later.filter(record -> !mayBeItsPublisher(file, record)) : edited(file);
+    }
+
+    /**
+     * Whether the record's "later version" only lacks things that the file has, among them a subscription. A lone start
+     * takes a publisher's file for such an edit, and the subscriber must be able to come back.
+     */
+    private static boolean mayBeItsPublisher(LoadedFile file, FileRecord record) {
+        return record.name() == null
+                && !record.hasRetired(file.version())
+                && file.ids().anyMatch(id -> id.isSubscription() && !record.has(id))
+                && record.ids()
+                        .allMatch(id -> file.declares(id)
+                                ? file.valuesOf(id)
+                                        .entrySet()
+                                        .containsAll(record.valuesOf(id).entrySet())
+                                : !id.isTrigger());
     }
 
     /** The records that were made where the file lies, latest first. */
@@ -116,7 +143,7 @@ final class RecordFinder {
             return Optional.of("a later version has the name " + record.name());
         }
         if (record.isInherited()) {
-            return Optional.of("a server of an earlier release has started with a later version, and may still run");
+            return Optional.of("a server of an earlier release has started with a later version");
         }
         List<String> later = record.versionsAfter(version);
         // Only a server that is alone goes back. Beside others, the one with the later version may just be restarting
@@ -206,7 +233,6 @@ final class RecordFinder {
         String before = record.valuesOf(id).getOrDefault(ENDPOINT, FileChanges.UNKNOWN);
         return id.isSubscription()
                 && !before.equals(FileChanges.UNKNOWN)
-                && !before.equals(
-                        file.declarations().getOrDefault(id.text(), Map.of()).get(ENDPOINT));
+                && !before.equals(file.valuesOf(id).get(ENDPOINT));
     }
 }

@@ -262,7 +262,7 @@ class FileNamesIT extends RestartFixture {
     }
 
     @Test
-    void serversOfAnEarlierBuildMayStillRunSoNeitherAnOldNorANewVersionRemovesAnything() throws IOException {
+    void theFirstStartAfterAnUpgradeRemovesNothingWithAnOldVersionOrANewOne() throws IOException {
         start(BRANCH);
         String before = state();
         inheritRecords(folder.resolve("q.yaml"));
@@ -328,9 +328,40 @@ class FileNamesIT extends RestartFixture {
         assertThat(state()).contains("DelaySeconds: 9", "queue: b");
     }
 
+    @Test
+    void applyNamesAFileThatTheServerHasUnderAnotherFileName() {
+        start(TRIGGER.formatted("a", "f"));
+        apply("prod.yaml", NAMED + TRIGGER.formatted("a", "f")).expect(0);
+
+        assertThat(apply("prod.yaml", NAMED + TRIGGER.formatted("b", "f")).expect(0))
+                .contains("1 removed");
+
+        assertThat(start(TRIGGER.formatted("a", "f"))).contains("is outdated");
+        assertThat(state()).contains("queue: b").doesNotContain("queue: a");
+    }
+
+    @Test
+    void applyLetsNoTriggerCompeteWithOneThatAnUnnamedFileKeeps() {
+        String more = "mns: {queues: [{name: more}]}";
+        start(TRIGGER.formatted("a", "f"));
+        apply("prod.yaml", NAMED + TRIGGER.formatted("a", "f") + more).expect(0);
+        String before = state();
+
+        assertThat(apply("prod.yaml", NAMED + TRIGGER.formatted("b", "f") + more)
+                        .expect(1))
+                .contains("trigger from a to f", "delete that trigger");
+
+        assertThat(state()).isEqualTo(before);
+        deleteTrigger("a", "f");
+        apply("prod.yaml", NAMED + TRIGGER.formatted("b", "f") + more).expect(0);
+    }
+
     private String apply(String text) {
-        return CommandRun.of("apply", file("q.yaml", text), "--yes", "--url", server.url())
-                .expect(0);
+        return apply("q.yaml", text).expect(0);
+    }
+
+    private CommandRun apply(String fileName, String text) {
+        return CommandRun.of("apply", file(fileName, text), "--yes", "--url", server.url());
     }
 
     @Test

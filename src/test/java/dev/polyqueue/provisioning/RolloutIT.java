@@ -164,6 +164,19 @@ class RolloutIT {
         assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnnamedSubscriberComesBackBesideThePublisherThatWasTakenForItsEdit(boolean isNamed) {
+        QueueFileFixture.restart(first, file(isNamed, "a").toString());
+        QueueFileFixture.restart(first, file(isNamed).toString());
+
+        QueueFileFixture.restart(second, file(isNamed, "a").toString());
+        restartWithoutFiles(second);
+        QueueFileFixture.restart(first, file(isNamed).toString());
+
+        assertThat(subscribed()).isEqualTo(isNamed ? List.of() : List.of("a"));
+    }
+
     @Test
     void whileAnotherServerRunsOnlyANamedFileRemovesItsSubscription() {
         QueueFileFixture.restart(first, file(false, "a").toString());
