@@ -2982,6 +2982,56 @@ components:
             $ref: "#/components/schemas/Api"
       required:
       - apis
+    AttemptView:
+      type: object
+      description: One attempt to deliver a message.
+      properties:
+        number:
+          type: integer
+          format: int32
+          description: "The message's receive count after this receive. For a failed push, the number of tries"
+        received:
+          type: string
+          format: date-time
+          description: When it began
+        consumer:
+          type: string
+          description: "The key's name, or else the client's address; or the trigger's function, or the topic's subscription. Absent if unknown"
+        until:
+          type: string
+          format: date-time
+          description: "When its visibility timeout ends or ended, after all changes; absent if unknown"
+        end:
+          type: string
+          description: "`released` or `timeoutChanged`: a consumer's last visibility change. `undelivered`: the server released the message, because its response was cut off. `releasedInConsole`: an operator released it. `pushFailed`: a topic gave up. Absent if none of these happened"
+          enum:
+          - released
+          - timeoutChanged
+          - undelivered
+          - releasedInConsole
+          - pushFailed
+        changed:
+          type: string
+          format: date-time
+          description: When `end` happened
+        lateDelete:
+          type: string
+          format: date-time
+          description: When the consumer tried to delete the message after the timeout
+        lateExtension:
+          type: string
+          format: date-time
+          description: When it tried to extend a timeout that had ended; absent after a late delete
+        error:
+          type: string
+          description: The beginning of the function's or the push's error
+        deadLettered:
+          type: string
+          format: date-time
+          description: "When the message moved to a dead-letter queue, if no other listed attempt came before that"
+      required:
+      - number
+      - received
     Attribute:
       type: object
       description: "An attribute, which OCI Queue calls a custom property and MNS a user property."
@@ -3109,11 +3159,11 @@ components:
       - name
     DeadLetterCause:
       type: object
-      description: "Why a message became a dead letter, as far as this server knows."
+      description: "Why a message became a dead letter, according to its stored attempts."
       properties:
         kind:
           type: string
-          description: "`lateDelete`: the consumer finished too late. `lateExtension`: it was still working after the visibility timeout. `released`: it last changed the timeout to 0. `timeoutChanged`: it last changed the timeout to another value. `noResponse`: it did none of these. `functionFailed`: a trigger's function failed. `pushFailed`: a topic could not deliver the message. `unknown`: the history is off or incomplete"
+          description: "`lateDelete`: the consumer finished too late. `lateExtension`: it was still working after the visibility timeout. `released`: it last changed the timeout to 0. `timeoutChanged`: it last changed the timeout to another value. `noResponse`: it did none of these. `functionFailed`: a trigger's function failed. `pushFailed`: a topic could not deliver the message. `unknown`: it was received before the upgrade to a release that stores attempts"
           enum:
           - lateDelete
           - lateExtension
@@ -3718,7 +3768,7 @@ components:
           description: The first message that is in flight or delayed; absent if the group is not blocked
         holder:
           type: string
-          description: The client that is blocking the group; absent if unknown
+          description: "The consumer that is blocking the group, named as in a message's attempts; absent if unknown"
       required:
       - first
       - messages
@@ -3821,9 +3871,14 @@ components:
           additionalProperties:
             type: string
           description: The attributes that the API set; absent in a list
+        attempts:
+          type: array
+          description: "The first and the latest attempts, oldest first, including those that made it a dead letter; absent in a list"
+          items:
+            $ref: "#/components/schemas/AttemptView"
         history:
           type: array
-          description: "The message's events; absent in a list, or if the test tools are off"
+          description: "The events that this server has seen; absent in a list, or if the test tools are off"
           items:
             $ref: "#/components/schemas/EventView"
         cause:
@@ -4206,7 +4261,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: "Values for the templates' parameters and imports. The server's own are not used"
+          description: Values for the templates' parameters and imports. The server's own are not used
       required:
       - files
     QueuePage:

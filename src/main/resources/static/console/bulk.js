@@ -60,7 +60,7 @@ const MAX_KEYS = 500;
  * @param {string[]} [keys] limits it to these messages
  */
 async function repeatWarning(api, criteria, keys) {
-  if (!server.testTools || (criteria.cause ?? 'lateDelete') !== 'lateDelete') {
+  if ((criteria.cause ?? 'lateDelete') !== 'lateDelete') {
     return undefined;
   }
   let found = 0;

@@ -1,5 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
+import { attemptList } from './attempts.js';
 import { Body, dump, fromBase64 } from './body.js';
 import { actionName, question } from './bulk.js';
 import { sendCommand } from './command.js';
@@ -64,7 +65,7 @@ export class MessagePanel extends Component {
     }
     const { state, visibleAt } = message;
     const isHidden = state === 'inFlight' || state === 'delayed';
-    const holder = state === 'inFlight' && message.history?.findLast((event) => event.client)?.client;
+    const holder = state === 'inFlight' && message.attempts?.at(-1)?.consumer;
     return article(
       { class: 'message', tabindex: -1, 'aria-label': 'Message' },
       header(
@@ -106,6 +107,7 @@ export class MessagePanel extends Component {
             ]),
           ),
         ),
+      state !== 'gone' && message.attempts?.length > 0 && attemptList(message.attempts),
       message.history?.length > 0 && section(history(message.history, this.props.queue.consumerGroupCount > 1)),
       section(h2('Details'), this.facts(message, clock)),
       Object.keys(message.systemAttributes ?? {}).length > 0 &&
@@ -267,7 +269,7 @@ const recipientsOf = ({ consumerGroup, consumerGroups = [consumerGroup] }) => ` 
 
 function history(events, hasGroups) {
   return [
-    h2('History'),
+    h2('History on this server'),
     ol(
       { class: 'history' },
       events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount }, i) =>

@@ -67,6 +67,7 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
         }
         Key<?> key = api.authenticate(api.callType().cast(call));
         call.authenticated(key);
+        call.request().signedBy(key.name());
         return key;
     }
 

@@ -86,6 +86,7 @@ class KeptServerIT {
             "consumer_group_owner",
             "delivery",
             "moved_delivery",
+            "dead_letter_address",
             "payload",
             "fifo_delivery",
             "fifo_message_group",

@@ -240,6 +240,7 @@ class FairQueueCostIT {
                 null,
                 false,
                 new int[] {limit},
+                List.of("consumer"),
                 Receive.ANY_SIZE,
                 HOUR,
                 visibleSince,

@@ -19,6 +19,7 @@ import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.TestServer;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -144,6 +145,7 @@ class ManyChannelsIT {
                 null,
                 false,
                 limits,
+                Collections.nCopies(limits.length, "consumer"),
                 Receive.ANY_SIZE,
                 visibilityMillis,
                 0,

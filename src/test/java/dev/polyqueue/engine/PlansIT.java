@@ -133,6 +133,21 @@ class PlansIT {
             Map.entry(
                     "FifoDeliveryRepository.CONFIRM",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
+            Map.entry(
+                    "AttemptRepository.READ",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "AttemptRepository.REPLACE",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "AttemptRepository.READ_FIFO",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
+            Map.entry(
+                    "AttemptRepository.REPLACE_FIFO",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
+            Map.entry(
+                    "DeadLetterAddressRepository.FIND",
+                    List.of("dead_letter_address_pkey", "consumer_group_id = message_group = id =")),
             Map.entry("DeliveryRepository.LOCATE", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
             Map.entry(
                     "MessageGroupRepository.LOCK",
@@ -278,7 +293,7 @@ class PlansIT {
         if (!READ_ALL.contains(statement)) {
             assertThat(plan)
                     .doesNotContainPattern(
-                            "Seq Scan on (delivery|moved_delivery|payload|fifo_|push|publication|topic_)");
+                            "Seq Scan on (delivery|moved_delivery|dead_letter_|payload|fifo_|push|publication|topic_)");
         }
         List<String> wanted = HOT.get(statement);
         if (wanted != null) {

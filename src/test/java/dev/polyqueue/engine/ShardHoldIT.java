@@ -137,6 +137,7 @@ class ShardHoldIT {
                 null,
                 false,
                 new int[] {1},
+                List.of("consumer"),
                 Receive.ANY_SIZE,
                 1_000,
                 0,

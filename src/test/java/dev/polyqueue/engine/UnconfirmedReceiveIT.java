@@ -74,6 +74,7 @@ class UnconfirmedReceiveIT {
                 null,
                 false,
                 new int[] {limit},
+                List.of("consumer"),
                 Receive.ANY_SIZE,
                 TIMEOUT.toMillis(),
                 0,

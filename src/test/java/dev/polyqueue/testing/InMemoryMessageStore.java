@@ -1,6 +1,7 @@
 package dev.polyqueue.testing;
 
 import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
@@ -239,7 +240,16 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     private SentMessage store(NewMessage sent, List<ConsumerGroup> groups) {
         long now = clock.now();
         Message message = new Message(
-                ++lastId, sent.body(), sent.attributes(), now, sent.priority(), sent.channel(), null, 0, null);
+                ++lastId,
+                sent.body(),
+                sent.attributes(),
+                now,
+                sent.priority(),
+                sent.channel(),
+                null,
+                0,
+                null,
+                Attempts.NONE);
         long visibleAt = now + sent.delayMillis();
         groups.forEach(group -> messages.add(new Stored(message, group.id(), visibleAt)));
         return new SentMessage(message.id(), 0, false, groups.isEmpty(), message.sentAt(), visibleAt);
@@ -307,6 +317,11 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     @Override
     public CompletableFuture<Boolean> rememberAttempt(
             Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<?> recordFailure(Queue queue, List<Receipt> receipts, String error) {
         throw new UnsupportedOperationException();
     }
 

@@ -36,6 +36,22 @@ public final class FailureTexts {
         return duration.toHours() < 2 ? Math.round(millis / 60e3) + " min" : Math.round(millis / 3600e3) + " h";
     }
 
+    /**
+     * Says how late a consumer was, without a final period.
+     *
+     * @param action such as "delete it"
+     * @param taken milliseconds since the receive, like {@code allowed}
+     * @param isChanged whether the consumer had changed the timeout
+     */
+    public static String late(String action, long taken, long allowed, boolean isChanged) {
+        String after = duration(Duration.ofMillis(taken));
+        String timeout = duration(Duration.ofMillis(allowed));
+        boolean lookAlike = after.equals(timeout) && taken > allowed;
+        return "the consumer tried to " + action + " after " + (lookAlike ? taken + " ms" : after) + ", but the "
+                + (isChanged ? "changed visibility timeout ended after " : "visibility timeout is ")
+                + (lookAlike ? allowed + " ms" : timeout);
+    }
+
     /** Formats a wait, such as " within 10 s"; empty for a zero wait. */
     public static String within(Duration wait) {
         return wait.isZero() ? "" : " within " + duration(wait);

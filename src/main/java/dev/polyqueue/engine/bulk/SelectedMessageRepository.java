@@ -5,6 +5,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.DeliveryAttempt.End;
+import dev.polyqueue.engine.message.PackedAttempts;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -39,16 +41,20 @@ class SelectedMessageRepository {
     /**
      * <code>${leaveOneAttempt}</code>: a released message is delivered again, even after its last attempt. Its receive
      * count stays, so that the next consumer's receipt differs from the last one's.
+     * <code>${endAttempt(table)}</code>: the attempt of a message in flight records the release.
      */
-    private static final Map<String, String> LEAVE_ONE_ATTEMPT = Map.of(
-            "leaveOneAttempt", "previous_receives = greatest(previous_receives, receive_count - :maxReceives + 1)");
+    private static final Map<String, String> RELEASE_FRAGMENTS = Map.of(
+            "leaveOneAttempt", "previous_receives = greatest(previous_receives, receive_count - :maxReceives + 1)",
+            "endAttempt", """
+                    attempts = CASE WHEN %s.visible_at > :now AND ${hasCurrentAttempt}
+                                    THEN ${changedAttempts(:attemptChange::bytea)} ELSE attempts END""");
 
     private static final String RELEASE = MessageSql.expand("""
             UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END,
-                                ${leaveOneAttempt}
+                                ${leaveOneAttempt}, ${endAttempt(delivery)}
             WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id
-            """, LEAVE_ONE_ATTEMPT);
+            """, RELEASE_FRAGMENTS);
 
     // Locks both consumer groups against a purge. Messages that were moved to a purged group would be lost, and those
     // that were moved out of one would come back.
@@ -65,11 +71,11 @@ class SelectedMessageRepository {
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes,
                                   body, message_group_hash, receive_count, previous_receives, first_received_at, source,
-                                  change_id, unconfirmed)
+                                  change_id, unconfirmed, attempts)
             SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes,
                    body, message_group_hash, 0 AS receive_count, 0 AS previous_receives,
                    NULL::int8 AS first_received_at, NULL::text AS source, NULL::int8 AS change_id,
-                   NULL::bool AS unconfirmed
+                   NULL::bool AS unconfirmed, NULL::bytea AS attempts
             FROM removed
             RETURNING id
             """);
@@ -89,13 +95,13 @@ class SelectedMessageRepository {
 
     /** Makes the FIFO messages visible that are unchanged since their selection. */
     private static final String FIFO_RELEASE = MessageSql.expand("""
-            UPDATE fifo_delivery AS message SET visible_at = :now, ${leaveOneAttempt}
+            UPDATE fifo_delivery AS message SET visible_at = :now, ${leaveOneAttempt}, ${endAttempt(message)}
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
                         :visibleAt::int8[])
                  AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
             WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
             RETURNING message.id
-            """, LEAVE_ONE_ATTEMPT);
+            """, RELEASE_FRAGMENTS);
 
     private static final String APPEND = """
             INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
@@ -190,6 +196,7 @@ class SelectedMessageRepository {
                 .orElse(ClaimRequest.ANY_RECEIVES);
         StatementSpec release = sql(queue.isFifo() ? FIFO_RELEASE : RELEASE, queue, seen)
                 .param("maxReceives", maxReceives)
+                .param("attemptChange", PackedAttempts.change(now, End.RELEASED_IN_CONSOLE, now))
                 .param("now", now);
         if (queue.isFifo()) {
             return changeFifo(release, queue, consumerGroupId, seen, now);

@@ -20,6 +20,11 @@ public interface Caller {
         return "";
     }
 
+    /** How a message's attempts name the client: by its key, or else by its IP address or its function. */
+    default String name() {
+        return address();
+    }
+
     /** Whether it is a consumer inside this server, that is, an event source mapping. */
     default boolean isInternal() {
         return false;

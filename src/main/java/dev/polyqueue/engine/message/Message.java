@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageGroup set on FIFO queues, else null
  * @param sequence set on FIFO queues, else 0
  * @param deadLetterSource name of the queue that it was dead-lettered from, or null
+ * @param attempts its first and latest attempts, including those in the queue that it was dead-lettered from
  */
 public record Message(
         long id,
@@ -23,4 +24,5 @@ public record Message(
         @Nullable Channel channel,
         @Nullable String messageGroup,
         long sequence,
-        @Nullable String deadLetterSource) {}
+        @Nullable String deadLetterSource,
+        Attempts attempts) {}

@@ -15,7 +15,7 @@ public record Release(List<VisibilityChange> changes, ReceiptRule rule) {
     public static Release of(List<Delivery> deliveries, ReceiptRule rule, boolean unsent) {
         boolean unseen = unsent && deliveries.stream().noneMatch(Delivery::alwaysCounts);
         List<VisibilityChange> changes = deliveries.stream()
-                .map(each -> unseen ? VisibilityChange.takeBack(each) : new VisibilityChange(each.receipt(), 0))
+                .map(each -> unseen ? VisibilityChange.takeBack(each) : VisibilityChange.undelivered(each.receipt()))
                 .toList();
         return new Release(changes, unseen ? ReceiptRule.ONCE : rule);
     }

@@ -9,10 +9,12 @@ import java.util.List;
  *
  * @param recipients the consumer groups that get it; may be empty
  * @param directed whether the sender chose the recipients, so that the other groups did not skip it
+ * @param attempts see {@code SendRequest}
  */
-public record RoutedMessage(Queue queue, NewMessage message, List<ConsumerGroup> recipients, boolean directed) {
+public record RoutedMessage(
+        Queue queue, NewMessage message, List<ConsumerGroup> recipients, boolean directed, Attempts attempts) {
 
     public RoutedMessage(Queue queue, NewMessage message, List<ConsumerGroup> recipients) {
-        this(queue, message, recipients, false);
+        this(queue, message, recipients, false, Attempts.NONE);
     }
 }

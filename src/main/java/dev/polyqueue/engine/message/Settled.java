@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param receipt the new receipt after a visibility change, else null
  * @param messageId the message's ID after a visibility change or a bulk action, else 0. A FIFO queue's receipt does not
  *     have it
- * @param late whether the message's row proves that the receive's visibility timeout had ended; see
- *     {@code Settlement.isLate}
+ * @param late whether it came after its attempt's visibility timeout; false if it repeats a late one
  */
 public record Settled(Outcome outcome, @Nullable Receipt receipt, long messageId, boolean late) {
 

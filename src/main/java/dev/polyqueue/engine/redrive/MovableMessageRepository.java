@@ -97,7 +97,7 @@ class MovableMessageRepository {
     private static final String REMOVE = MessageSql.expand("""
             DELETE FROM delivery WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id, receive_count, first_received_at, sent_at, source,
-                      channel, attributes, body, message_group_hash
+                      channel, attributes, body, message_group_hash, attempts
             """);
 
     private static final String ORIGINS = """

@@ -1,7 +1,10 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.message.Attempts;
+import dev.polyqueue.engine.message.DeliveryAttempt;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
+import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -298,12 +301,26 @@ final class PushAttemptRunner {
         Queue queue = target.queue();
         if (queue != null) {
             PushSender sender = pushSender(push);
-            return reported(push, result, store.end(attempt.lease(), sender.route(queue, sender.write(push, queue))));
+            Attempts attempts = result.outcome() == Outcome.DEAD_LETTERED ? lastTry(push, result) : Attempts.NONE;
+            List<SendRequest> sends = sender.route(queue, sender.write(push, queue)).stream()
+                    .map(send -> send.after(attempts))
+                    .toList();
+            return reported(push, result, store.end(attempt.lease(), sends));
         }
         if (result.outcome() == Outcome.DELIVERED) { // the queue has been deleted since the attempt
             return settle(attempt, failed(push, target.refusal()));
         }
         return settle(attempt, result.dropped(target.refusal()));
+    }
+
+    /** The attempts of a failed push's dead letter. */
+    private Attempts lastTry(Push push, Result result) {
+        String subscription = "topic %s (subscription %s)"
+                .formatted(push.topic().key().name(), pushSender(push).label(push.subscription()));
+        long now = now(push);
+        return Attempts.NONE
+                .plus(DeliveryAttempt.failedPush(push.failures() + 1, now, subscription, result.reason()))
+                .deadLettered(now);
     }
 
     private CompletableFuture<Boolean> reported(Push push, Result result, CompletableFuture<Boolean> stored) {

@@ -80,6 +80,11 @@ public interface PushSender {
         return OptionalInt.empty();
     }
 
+    /** How the dead letter of a failed push names its subscription. Must contain no secret. */
+    default String label(Subscription subscription) {
+        return subscription.name();
+    }
+
     /** Why the latest push to a subscription from this server failed; empty if it succeeded, or if there was none. */
     Optional<Failure> latestFailure(Subscription subscription);
 

@@ -42,6 +42,7 @@ public final class ApiRequest implements Caller {
     private volatile boolean hasSlot;
     private volatile boolean interrupted;
     private volatile BooleanSupplier givenUp = () -> false;
+    private volatile @Nullable String keyName;
     private byte @Nullable [] decodedBody;
 
     /** Names and values in turn. */
@@ -273,6 +274,17 @@ public final class ApiRequest implements Caller {
     @Override
     public String address() {
         return address(remoteHost, remotePort);
+    }
+
+    @Override
+    public String name() {
+        String key = keyName;
+        return key == null ? CallerAddress.ofClient(this) : key;
+    }
+
+    /** Records the name of the key whose signature was verified. */
+    public void signedBy(String name) {
+        keyName = name;
     }
 
     private static String address(String host, int port) {

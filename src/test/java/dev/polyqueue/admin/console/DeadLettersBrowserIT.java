@@ -92,6 +92,7 @@ class DeadLettersBrowserIT {
         pages.open("SQS/" + client.account + "/us-east-1/failed");
         pages.see(By.cssSelector(".list a.row")).click();
 
+        assertThat(pages.see(By.cssSelector(".attempts")).getText()).contains("Timeout changed to 1 min");
         assertThat(pages.see(By.cssSelector(".history .extended")).getText())
                 .containsPattern("Visibility timeout changed to 60 s\\s+until ");
         assertThat(pages.see(By.cssSelector(".message .cause")).getText())
@@ -118,7 +119,7 @@ class DeadLettersBrowserIT {
         String warning = "A consumer has already finished 1 message, but too late. It may be processed again.";
 
         pages.open("SQS/" + client.account + "/us-east-1/shop");
-        pages.seeText("1 late delete since this server started");
+        pages.seeText("2 late deletes since this server started");
         pages.picture("late-deletes");
         pages.open("SQS/" + client.account + "/us-east-1/failed");
         pages.press("Redrive all");
@@ -142,6 +143,12 @@ class DeadLettersBrowserIT {
         pages.see(By.cssSelector(".list a.row")).click();
         assertThat(pages.see(By.cssSelector(".message .cause")).getText())
                 .contains("The consumer finished too late", "after 9 s, but the visibility timeout is 2 s");
+        assertThat(pages.see(By.cssSelector(".attempts")).getText())
+                .containsSubsequence(
+                        "Receive 1 by 127.0.0.1",
+                        "Timeout of 2",
+                        "Late delete after 9",
+                        "Moved to the dead-letter queue");
         pages.picture("late-dead-letter");
         pages.see(By.xpath("//article//button[.='Redrive']")).click();
         pages.seeText(warning);

@@ -63,7 +63,7 @@ class MessageGroupsIT {
         assertThat(blocked.at("/messages").intValue()).isEqualTo(3);
         assertThat(blocked.at("/first/body").stringValue()).isEqualTo("a1");
         assertThat(blocked.at("/first/state").stringValue()).isEqualTo("inFlight");
-        assertThat(blocked.at("/holder").stringValue()).startsWith("127.0.0.1:");
+        assertThat(blocked.at("/holder").stringValue()).isEqualTo("127.0.0.1");
         assertThat(page.at("/groups/1/first/state").stringValue()).isEqualTo("visible");
         assertThat(names("?blocked=true")).containsExactly("Ada");
         assertThat(names("?search=BO")).containsExactly("Bob");

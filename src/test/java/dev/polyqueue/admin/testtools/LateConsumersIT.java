@@ -12,22 +12,18 @@ import com.oracle.bmc.queue.model.UpdateMessageDetails;
 import com.oracle.bmc.queue.requests.DeleteMessageRequest;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import com.oracle.bmc.queue.requests.UpdateMessageRequest;
-import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
-import java.time.Duration;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import tools.jackson.databind.JsonNode;
 
 /** Consumers that outlast their visibility timeout, and the causes and histories of dead letters. */
@@ -316,6 +312,8 @@ class LateConsumersIT {
                 .isEqualTo("It was received 2 times, and no consumer deleted it. Check the handler's log.");
         assertThat(types(poison)).containsExactly("sent", "received", "received", "deadLettered");
         assertThat(slow.at("/cause/explanation").asString()).startsWith("The consumer tried to delete it after 9 s");
+        assertThat(texts(slow.path("attempts"), "/consumer")).containsExactly("127.0.0.1", "127.0.0.1");
+        assertThat(lateDeletes(service)).isOne();
         assertThat(types(slow)).containsExactly("sent", "received", "received", "deadLettered", "lateDelete");
         assertThat(texts(tools.get(console(service, true, "/dead-letters")).at("/kinds"), "/cause/kind"))
                 .containsExactlyInAnyOrder("noResponse", "lateDelete");
@@ -465,29 +463,32 @@ class LateConsumersIT {
     }
 
     @Test
-    @Slow
-    void aServerWithoutAHistoryCountsLateDeletesAndGuessesNoCause() {
-        try (TestServer server = TestServer.start("polyqueue.test-tools=false")) {
-            TestAccount hosted = TestAccount.on(server);
-            hosted.createQueue("dead");
-            String policy = "{\"deadLetterTargetArn\":\"arn:aws:sqs:us-east-1:%s:dead\",\"maxReceiveCount\":1}";
-            String url = hosted.createQueue(
-                    "orders", Map.of(QueueAttributeName.REDRIVE_POLICY, policy.formatted(hosted.number)));
-            hosted.send(url, "slow");
-            hosted.send(url, "poison");
-            var received = hosted.receive(url);
-            server.bean(ClockRegistry.class).advance(hosted.number, Duration.ofMinutes(1));
+    void aFailedHttpPushsDeadLetterHasItsLastError() {
+        AtomicInteger status = new AtomicInteger(500);
+        try (FunctionEndpoint endpoint =
+                        new FunctionEndpoint().handling(request -> Answer.of(status.getAndIncrement(), ""));
+                CreatedAccount news = CreatedAccount.with("""
+                mns:
+                  queues: [{name: dead}]
+                  topics:
+                    - name: news
+                      subscriptions: [{name: s, Endpoint: '%s', DlqPolicy: {DeadLetterTargetQueue: dead}}]
+                """.formatted(endpoint.url()))) {
+            RawTopicMessage message = new RawTopicMessage();
+            message.setMessageBody("storm");
+            news.mns.getTopicRef("news").publishMessage(message);
+            news.tools.post("clock/advance", "{\"by\":\"10m\"}");
 
-            hosted.delete(url, received.get(0));
-            hosted.receive(url);
+            String key = news.tools
+                    .get("queues/dead/messages?api=MNS")
+                    .at("/messages/0/key")
+                    .stringValue();
+            JsonNode attempt =
+                    news.tools.get("queues/dead/messages/" + key + "?api=MNS").at("/attempts/0");
 
-            assertThat(Http.send(Http.request(server.url() + "/actuator/prometheus"))
-                            .body())
-                    .containsPattern("polyqueue_deleted_late_messages_total\\{.*queue=\"orders\".*} 1.0");
-            assertThat(hosted.get("queues/dead/dead-letters")
-                            .at("/kinds/0/cause")
-                            .toString())
-                    .contains("unknown", "history is off");
+            assertThat(attempt.path("end").stringValue()).isEqualTo("pushFailed");
+            assertThat(attempt.path("number").intValue()).isEqualTo(4);
+            assertThat(attempt.path("error").stringValue()).contains("503");
         }
     }
 

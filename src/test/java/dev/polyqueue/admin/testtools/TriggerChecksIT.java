@@ -54,6 +54,16 @@ class TriggerChecksIT extends TriggerFixture {
                 .contains("functionFailed")
                 .containsIgnoringCase(FAILURE_REASON);
         assertThat(events("type=lateDelete,lateExtension", "type")).isEmpty();
+        String key = tools.get("queues/dead/messages").at("/messages/0/key").stringValue();
+        assertThat(tools.get("queues/dead/messages/" + key).at("/attempts"))
+                .isNotEmpty()
+                .allSatisfy(attempt -> {
+                    assertThat(attempt.path("consumer").stringValue()).startsWith("function ");
+                    assertThat(attempt.path("error").stringValue()).containsIgnoringCase(FAILURE_REASON);
+                    assertThat(attempt.has("end"))
+                            .as("a lease is no consumer's change")
+                            .isFalse();
+                });
     }
 
     @Test

@@ -24,7 +24,8 @@ class MigrationChecksumsTest {
             Map.entry("V3__applied_file.sql", "cfbed448"),
             Map.entry("V4__definition_limit.sql", "3ecac0bc"),
             Map.entry("V5__receive_identity.sql", "39f928b8"),
-            Map.entry("V6__named_files.sql", "87ecde48"));
+            Map.entry("V6__named_files.sql", "87ecde48"),
+            Map.entry("V7__attempts.sql", "fd937a9f"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -2,7 +2,6 @@ package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
-import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -22,10 +21,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -44,20 +41,13 @@ class DeadLetterCountService {
     private final QueueCatalog catalog;
     private final MessageSearchService search;
     private final ApiRegistry apis;
-    private final DeadLetterCauseFinder causes;
     private final ClockRegistry clocks;
 
-    DeadLetterCountService(
-            QueueCatalog catalog,
-            MessageSearchService search,
-            ApiRegistry apis,
-            DeadLetterCauseFinder causes,
-            ClockRegistry clocks) {
+    DeadLetterCountService(QueueCatalog catalog, MessageSearchService search, ApiRegistry apis, ClockRegistry clocks) {
         this.clocks = clocks;
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
-        this.causes = causes;
     }
 
     DeadLetterCounts count(
@@ -81,7 +71,6 @@ class DeadLetterCountService {
         private final ConsumerGroup consumerGroup;
         private final SearchCriteria all;
         private final @Nullable String attribute;
-        private final Function<Message, Optional<DeadLetterCause>> causeOf;
         private final Map<Key, DeadLetterKind> kinds = new LinkedHashMap<>();
         private final Set<String> attributes = new TreeSet<>();
 
@@ -89,7 +78,6 @@ class DeadLetterCountService {
             this.queue = queue;
             this.consumerGroup = consumerGroup;
             this.all = all;
-            this.causeOf = causes.in(queue, consumerGroup);
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
@@ -114,7 +102,7 @@ class DeadLetterCountService {
             String source = message.deadLetterSource();
             String value = attribute == null ? null : ConsoleMessageFilter.attribute(message, attribute);
             Instant sent = Instant.ofEpochMilli(message.sentAt());
-            DeadLetterCause cause = causeOf.apply(message).orElse(null);
+            DeadLetterCause cause = DeadLetterCause.of(message, consumerGroup).orElse(null);
             kinds.merge(
                     new Key(source, cause == null ? null : cause.kind(), value),
                     new DeadLetterKind(source, cause, value, 1, sent, sent),

@@ -1,7 +1,6 @@
 package dev.polyqueue.admin.console.message;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

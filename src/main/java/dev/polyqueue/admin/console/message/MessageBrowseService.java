@@ -2,13 +2,10 @@ package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
-import dev.polyqueue.admin.testtools.history.DeadLetterCause;
-import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
-import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -80,13 +77,8 @@ class MessageBrowseService {
         @Nullable List<EventView> events = history == null ? null : history.of(queue, chosen, position.id());
         String id = apis.messageId(queue, position.id());
         if (found.isPresent()) {
-            Message message = found.get().message();
-            boolean mayBeDead = message.deadLetterSource() != null
-                    || chosen.isDeadLetterGroup()
-                    || events != null
-                            && events.stream().anyMatch(event -> event.type().equals(EventType.PUSH_ABANDONED.label()));
             DeadLetterCause cause =
-                    mayBeDead ? causes.in(queue, chosen).apply(message).orElse(null) : null;
+                    DeadLetterCause.of(found.get().message(), chosen).orElse(null);
             return MessageView.complete(queue, id, found.get(), clocks.now(queue.account()), body, events, cause);
         }
         if (history == null || events == null || events.isEmpty()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockedUntil when the group becomes available again; absent if it is not blocked. An OCI channel is busy while
  *     any of its messages is in flight, even if the first one is visible
  * @param blocker the first message that is in flight or delayed; absent if the group is not blocked
- * @param holder the client that is blocking the group; absent if unknown
+ * @param holder the consumer that is blocking the group, named as in a message's attempts; absent if unknown
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record MessageGroupView(

@@ -3,7 +3,6 @@ package dev.polyqueue.admin.console.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.TracedMessage;
 import dev.polyqueue.engine.message.Attributes;
@@ -44,7 +43,9 @@ import org.springframework.util.StringUtils;
  * @param deadLetterSource the queue that it was dead-lettered from
  * @param attributes the attributes that the sender set; absent in a list
  * @param systemAttributes the attributes that the API set; absent in a list
- * @param history the message's events; absent in a list, or if the test tools are off
+ * @param attempts the first and the latest attempts, oldest first, including those that made it a dead letter; absent
+ *     in a list
+ * @param history the events that this server has seen; absent in a list, or if the test tools are off
  * @param cause why it is a dead letter; absent in a list, or if it is not known to be one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -69,6 +70,7 @@ public record MessageView(
         @Nullable String deadLetterSource,
         @Nullable List<AttributeView> attributes,
         @Nullable Map<String, String> systemAttributes,
+        @Nullable List<AttemptView> attempts,
         @Nullable List<EventView> history,
         @Nullable DeadLetterCause cause) {
 
@@ -123,6 +125,7 @@ public record MessageView(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -141,6 +144,7 @@ public record MessageView(
                 decodedPreview(body),
                 excerpt,
                 filter.fields().isEmpty() ? null : fields,
+                null,
                 null,
                 null,
                 null,
@@ -170,6 +174,7 @@ public record MessageView(
                 deduplicationId(message),
                 attributes(message.attributes()),
                 systemAttributes(message.attributes()),
+                AttemptView.of(message.attempts()),
                 withoutMessage(history),
                 cause);
     }
@@ -190,6 +195,7 @@ public record MessageView(
                 deduplicationId,
                 attributes(message.attributes()),
                 systemAttributes(message.attributes()),
+                null,
                 null,
                 null);
     }
@@ -267,6 +273,7 @@ public record MessageView(
                 null,
                 attributes == null ? null : attributes(attributes),
                 attributes == null ? null : systemAttributes(attributes),
+                null,
                 withoutMessage(history),
                 null);
     }
@@ -289,6 +296,7 @@ public record MessageView(
             @Nullable String deduplicationId,
             @Nullable List<AttributeView> attributes,
             @Nullable Map<String, String> systemAttributes,
+            @Nullable List<AttemptView> attempts,
             @Nullable List<EventView> history,
             @Nullable DeadLetterCause cause) {
         Message message = found.message();
@@ -316,6 +324,7 @@ public record MessageView(
                 message.deadLetterSource(),
                 attributes,
                 systemAttributes,
+                attempts,
                 history,
                 cause);
     }

@@ -149,6 +149,7 @@ final class LateMessages {
                 request.channel(),
                 request.onlyNew(),
                 new int[] {1},
+                request.consumers().subList(0, 1),
                 request.maxBytes(),
                 HIDDEN.toMillis(),
                 request.visibleSince(),
@@ -181,7 +182,7 @@ final class LateMessages {
 
     /** Delivers a held-back message to the first receiver, with a full visibility timeout. */
     private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, ClaimRequest request) {
-        VisibilityChange change = new VisibilityChange(held.receipt(), request.visibilityTimeoutMillis());
+        VisibilityChange change = VisibilityChange.byServer(held.receipt(), request.visibilityTimeoutMillis());
         return store.changeVisibility(
                         request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyDeliveryStore.UNREPORTED)
                 .thenCompose(settled -> {

@@ -174,30 +174,6 @@ public final class History implements AccountState, ServerState {
     }
 
     /**
-     * Returns the address of the client that last received each message, by message ID. Reads the log backwards, and
-     * stops when all are found.
-     */
-    Map<Long, String> lastClients(String name, Set<Long> messageIds) {
-        List<Chunk> written;
-        synchronized (this) {
-            Account account = accounts.get(name);
-            written = account == null ? List.of() : account.log.chunks();
-        }
-        Map<Long, String> clients = new HashMap<>();
-        for (int i = written.size() - 1; i >= 0 && clients.size() < messageIds.size(); i--) {
-            Map<Long, String> inChunk = new HashMap<>();
-            written.get(i).read(0, (event, number) -> {
-                if (event.type() == EventType.RECEIVED
-                        && messageIds.contains(event.message().id())) {
-                    inChunk.put(event.message().id(), event.detail());
-                }
-            });
-            inChunk.forEach(clients::putIfAbsent);
-        }
-        return clients;
-    }
-
-    /**
      * Registers an action that runs after new events in the accounts.
      *
      * @param action called on the thread that reports the events, so it must return immediately

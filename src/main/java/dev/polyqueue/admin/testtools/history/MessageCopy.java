@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param receives its receive count there
  * @param failure its latest {@code invokeFailed} event there, if any
  * @param late its latest {@code lateDelete} event there, or else its latest {@code lateExtension} event, if any
- * @param change its latest {@code released} or {@code extended} event there that a consumer has caused, if any
  */
 public record MessageCopy(
         EventSource source,
@@ -22,21 +21,19 @@ public record MessageCopy(
         MessageEvent last,
         int receives,
         @Nullable MessageEvent failure,
-        @Nullable MessageEvent late,
-        @Nullable MessageEvent change) {
+        @Nullable MessageEvent late) {
 
     /** The state after a message's first event in a source. */
     public static MessageCopy first(EventSource source, MessageEvent event) {
-        return new MessageCopy(source, event.number(), event, 0, null, null, null).after(source, event);
+        return new MessageCopy(source, event.number(), event, 0, null, null).after(source, event);
     }
 
     /** @param current the source as the event knows it */
     MessageCopy after(EventSource current, MessageEvent event) {
         EventType type = event.type();
         if (type == EventType.SENT) { // an OCI dead letter that returns starts over
-            return new MessageCopy(current, arrival, event, 0, null, null, null);
+            return new MessageCopy(current, arrival, event, 0, null, null);
         }
-        boolean isRelease = type == EventType.RELEASED && event.detail() == null;
         boolean isMoreTelling = type == EventType.LATE_DELETE || late == null || late.type() == type;
         return new MessageCopy(
                 current,
@@ -44,8 +41,7 @@ public record MessageCopy(
                 type.isRemark() ? last : event,
                 event.takesBackReceive() ? Math.max(0, receives - 1) : receives + (type == EventType.RECEIVED ? 1 : 0),
                 type == EventType.INVOKE_FAILED ? event : failure,
-                type.isLate() && isMoreTelling ? event : late,
-                isRelease || type == EventType.EXTENDED && receives > 0 ? event : change);
+                type.isLate() && isMoreTelling ? event : late);
     }
 
     /** Returns the current state of every copy of the messages that the events refer to. */

@@ -10,11 +10,9 @@ import dev.polyqueue.engine.topic.Topic;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -103,14 +101,6 @@ public final class MessageHistory {
                         || event.source().identity().equals(abandoned.source().identity()));
     }
 
-    /** Reads the history once, and returns why each message was dead-lettered into a consumer group, by its ID. */
-    public LongFunction<Optional<DeadLetterCause>> causes(Queue queue, ConsumerGroup group) {
-        MessageLinks links = new MessageLinks(history.read(Set.of(queue.account()), name -> 0), names);
-        InQueue place = new InQueue(queue, group);
-        return id -> Optional.ofNullable(links.departure(place, id))
-                .map(departure -> DeadLetterCause.of(departure, names::label));
-    }
-
     /**
      * Finds the publication behind a message without an envelope. Nothing stored links the two, so it is the one with
      * the same body that was published before the message arrived, and pushed to its queue afterwards.
@@ -151,11 +141,6 @@ public final class MessageHistory {
                 .skip(Math.max(0, events.size() - limit))
                 .map(event -> EventView.of(event.narrowedTo(isIt), names, false))
                 .toList();
-    }
-
-    /** Returns the address of the client that last received each message, by message ID, where it is known. */
-    public Map<Long, String> lastClients(Queue queue, Set<Long> messageIds) {
-        return history.lastClients(queue.account(), messageIds);
     }
 
     /** The latest number assigned to an event or request; 0 if there was none. */

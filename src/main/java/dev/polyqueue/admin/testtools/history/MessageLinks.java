@@ -18,16 +18,7 @@ final class MessageLinks {
     /** How many of the latest arrivals an abandoned push is compared with. Its dead letter arrives just before it. */
     private static final int MAX_CANDIDATES = 1_000;
 
-    /** @param place the {@link EventSource#identity} of a consumer group */
-    private record Arrival(Object place, long messageId) {
-
-        Arrival(MessageEvent sent) {
-            this(sent.source().identity(), sent.message().id());
-        }
-    }
-
     private final Map<Long, Long> firstIds = new HashMap<>();
-    private final Map<Arrival, MessageEvent> departures = new HashMap<>();
     private final Map<Long, MessageEvent> abandonedPushes = new HashMap<>();
 
     /** @param events an account's events, oldest first */
@@ -38,9 +29,6 @@ final class MessageLinks {
         for (MessageEvent event : events) {
             if (event.type() == EventType.SENT && previous != null && isMove(previous)) {
                 firstIds.put(event.message().id(), firstId(previous.message().id()));
-                if (previous.type() == EventType.DEAD_LETTERED) {
-                    departures.put(new Arrival(event), previous);
-                }
             } else if (event.type() == EventType.SENT) {
                 candidates.addLast(event);
                 if (candidates.size() > MAX_CANDIDATES) {
@@ -59,7 +47,6 @@ final class MessageLinks {
                         .findFirst()
                         .ifPresent(sent -> {
                             candidates.removeIf(each -> each == sent);
-                            departures.put(new Arrival(sent), event);
                             abandonedPushes.put(sent.message().id(), event);
                         });
             }
@@ -88,12 +75,6 @@ final class MessageLinks {
     /** The ID that a message had in its first queue. */
     long firstId(long messageId) {
         return firstIds.getOrDefault(messageId, messageId);
-    }
-
-    /** The {@code deadLettered} or {@code pushAbandoned} event that brought a message into a group, or null. */
-    @Nullable
-    MessageEvent departure(InQueue place, long messageId) {
-        return departures.get(new Arrival(place.identity(), messageId));
     }
 
     /** The {@code pushAbandoned} event that brought a message into its first queue, or null. */

@@ -5,7 +5,6 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.time.ClockRegistry;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +129,7 @@ final class ReceiveTracker {
 
     private @Nullable Late late(
             String action, String account, Receipt receipt, Timeout timeout, Settled result, long now) {
-        // The row knows of extensions through other servers, but cannot tell a shortened timeout from a release
+        // The row knows of extensions through other servers, but is not asked about a shortened timeout
         boolean rowIsInTime =
                 result.outcome() == Settled.Outcome.DONE && !result.late() && timeout.until >= receipt.visibleAt();
         if (now < timeout.until || rowIsInTime) {
@@ -138,18 +137,9 @@ final class ReceiveTracker {
         }
         long taken = now - receipt.receivedAt();
         long allowed = timeout.until - receipt.receivedAt();
-        boolean lookAlike = duration(taken, false).equals(duration(allowed, false)) && taken > allowed;
         String excuse = !clocks.setting(account).equals(timeout.clock)
                 ? MessageEvent.CLOCK_MOVED
                 : faultSince.test(account, timeout.startNanos) ? MessageEvent.FAULT_INJECTED : "";
-        return new Late(
-                timeout.messageId,
-                "the consumer tried to " + action + " after " + duration(taken, lookAlike) + ", but the "
-                        + (timeout.isChanged ? "changed visibility timeout ended after " : "visibility timeout is ")
-                        + duration(allowed, lookAlike) + excuse);
-    }
-
-    private static String duration(long millis, boolean isExact) {
-        return isExact ? millis + " ms" : FailureTexts.duration(Duration.ofMillis(millis));
+        return new Late(timeout.messageId, FailureTexts.late(action, taken, allowed, timeout.isChanged) + excuse);
     }
 }

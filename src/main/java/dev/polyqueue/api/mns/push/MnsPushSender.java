@@ -114,7 +114,7 @@ class MnsPushSender implements PushSender {
         Optional<HttpAddress> to = HttpAddress.of(push.subscription().endpoint().address());
         if (to.isPresent()) {
             return client.post(to.get().host(), TIMEOUT, () -> request(push))
-                    .thenApply(result -> logResult(push, result) ? AttemptResult.ACCEPTED : AttemptResult.failed(null));
+                    .thenApply(result -> resultOf(push, result));
         }
         log.info(
                 "Did not send message {} from topic {} to subscription {} at {}: only queue and HTTP"
@@ -162,13 +162,13 @@ class MnsPushSender implements PushSender {
         }
     }
 
-    private boolean logResult(Push push, PushResult result) {
+    /** A failure is logged when the attempt has {@linkplain #ended ended}. */
+    private AttemptResult resultOf(Push push, PushResult result) {
         String failure = result.failure();
-        if (failure == null) {
-            pushLog.succeeded(push);
-        } else {
-            pushLog.failed(push, failure);
+        if (failure != null) {
+            return AttemptResult.failed(failure);
         }
-        return failure == null;
+        pushLog.succeeded(push);
+        return AttemptResult.ACCEPTED;
     }
 }

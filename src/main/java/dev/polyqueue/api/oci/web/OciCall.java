@@ -250,4 +250,9 @@ final class OciCall extends ApiCall implements OciCaller {
     public String address() {
         return request().address();
     }
+
+    @Override
+    public String name() {
+        return request().name();
+    }
 }

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.attempt.AttemptRecorder;
 import dev.polyqueue.engine.message.deadletter.move.DueDeadLetterService;
 import dev.polyqueue.engine.message.deadletter.move.UnconfirmedReceiveTracker;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
@@ -92,6 +93,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final ClockRegistry clocks;
     private final TakeBackService takeBacks;
     private final UnconfirmedReceiveTracker unconfirmed;
+    private final AttemptRecorder recorder;
 
     DatabaseMessageStore(
             MessageWriter writer,
@@ -108,7 +110,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             MemoryBudget memory,
             ClockRegistry clocks,
             TakeBackService takeBacks,
-            UnconfirmedReceiveTracker unconfirmed) {
+            UnconfirmedReceiveTracker unconfirmed,
+            AttemptRecorder recorder) {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
@@ -124,6 +127,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.clocks = clocks;
         this.takeBacks = takeBacks;
         this.unconfirmed = unconfirmed;
+        this.recorder = recorder;
     }
 
     @Override
@@ -251,6 +255,14 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         }
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
         return writer.submit(new SettleJob(queue, receipts, changes, rule, onCommit));
+    }
+
+    @Override
+    public CompletableFuture<?> recordFailure(Queue queue, List<Receipt> receipts, String error) {
+        return writer.submit(new CallbackJob<>(queue.id(), job -> {
+            recorder.recordFailure(receipts, error);
+            return true;
+        }));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.attempt.AttemptRecorder;
 import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks;
@@ -55,6 +56,7 @@ class MessageBatchService {
     private final LockTimeout lockTimeout;
     private final CommitOrder commitOrder;
     private final TakeBackRegistry owed;
+    private final AttemptRecorder attempts;
 
     MessageBatchService(
             StandardMessageProcessor standard,
@@ -66,7 +68,8 @@ class MessageBatchService {
             DiskSpace disk,
             LockTimeout lockTimeout,
             CommitOrder commitOrder,
-            TakeBackRegistry owed) {
+            TakeBackRegistry owed,
+            AttemptRecorder attempts) {
         this.standard = standard;
         this.fifo = fifo;
         this.active = active;
@@ -77,6 +80,7 @@ class MessageBatchService {
         this.lockTimeout = lockTimeout;
         this.commitOrder = commitOrder;
         this.owed = owed;
+        this.attempts = attempts;
     }
 
     /**
@@ -168,7 +172,7 @@ class MessageBatchService {
         List<SentMessage> sent =
                 queues.isEmpty() ? List.of() : inChunks(messages, chunk -> standard.send(queues, chunk, times));
         if (!settles.isEmpty()) {
-            distribute(standard.settle(settlements(settles, times)), settles);
+            distribute(attempts.settle(settlements(settles, times), standard::settle), settles);
         }
         return sent;
     }
@@ -183,7 +187,7 @@ class MessageBatchService {
         List<SentMessage> sent =
                 messages.isEmpty() ? List.of() : inChunks(messages, chunk -> fifo.send(locks, chunk, times));
         if (!settles.isEmpty()) {
-            distribute(fifo.settle(settlements(settles, times)), settles);
+            distribute(attempts.settle(settlements(settles, times), fifo::settle), settles);
         }
         return sent;
     }

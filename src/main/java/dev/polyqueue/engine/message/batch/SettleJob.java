@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.DeliveryAttempt.End;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
@@ -48,7 +49,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
     Stream<Settlement> settlements(Times times) {
         long now = times.of(queue.account());
         return changes == null
-                ? receipts.stream().map(receipt -> new Settlement(receipt, rule, null, false, false, now))
+                ? receipts.stream().map(receipt -> new Settlement(receipt, rule, null, false, false, End.NONE, now))
                 : changes.stream()
                         .map(change -> new Settlement(
                                 change.receipt(),
@@ -59,6 +60,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
                                                 - now),
                                 change.takesBackReceive(),
                                 keepsPosition(change),
+                                change.end(),
                                 now));
     }
 

@@ -1,9 +1,11 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimTrace;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.DeliveryAttempt;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.deadletter.ExhaustedMessage;
@@ -176,10 +178,20 @@ final class FifoClaim {
 
     private void claim(Plan plan) {
         List<Head> heads = plan.headsByReceiver.stream().flatMap(List::stream).toList();
+        Map<Long, String> consumers = new HashMap<>();
+        for (int i = 0; i < plan.headsByReceiver.size(); i++) {
+            String consumer = request.consumers().get(i);
+            plan.headsByReceiver.get(i).forEach(head -> consumers.put(head.id(), consumer));
+        }
         Map<Long, Claimed> claimed = new HashMap<>();
         messageGroups.setHeads(plan.visited);
         deliveries
-                .claim(heads, now, this::hiddenUntil, this::needsConfirmation)
+                .claim(
+                        heads,
+                        now,
+                        this::hiddenUntil,
+                        this::needsConfirmation,
+                        head -> attempts(head, Objects.requireNonNull(consumers.get(head.id()))))
                 .forEach(each -> claimed.put(each.row().id(), each));
         for (List<Head> forReceiver : plan.headsByReceiver) {
             int bucket = inChannels()
@@ -189,6 +201,12 @@ final class FifoClaim {
                     .map(head -> delivery(head, bucket, Objects.requireNonNull(claimed.get(head.id()))))
                     .toList());
         }
+    }
+
+    /** A message's attempts, including this one. */
+    private Attempts attempts(Head head, String consumer) {
+        return head.attempts()
+                .plus(DeliveryAttempt.received(head.receiveCount() + 1, now, consumer, hiddenUntil(head)));
     }
 
     private Delivery delivery(Head head, int bucket, Claimed claimed) {

@@ -8,6 +8,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -74,11 +75,12 @@ public class FifoDeliveryRepository {
     private static final String INSERT = """
             INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at,
                                        receive_count, previous_receives, first_received_at, source, attributes, body,
-                                       change_id, unconfirmed)
+                                       attempts, change_id, unconfirmed)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
                     unnest(:sequence::int8[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]), unnest(:sentAt::int8[]),
                     unnest(:receives::int4[]), unnest(:receives::int4[]), unnest(:firstReceivedAt::int8[]),
-                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]), DEFAULT, DEFAULT)
+                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]),
+                    unnest(:attempts::bytea[]), DEFAULT, DEFAULT)
             """;
 
     /** Finds the message that holds each deduplication ID. The lateral {@code LIMIT} forces one index lookup per ID. */
@@ -99,7 +101,8 @@ public class FifoDeliveryRepository {
      */
     private static final String HEADS = MessageSql.expand("""
             SELECT head.message_group, head.sequence, head.id, head.visible_at, head.sent_at,
-                   head.receive_count - head.previous_receives AS receives, ${bytesOf(head)} AS bytes
+                   head.receive_count - head.previous_receives AS receives, ${bytesOf(head)} AS bytes,
+                   head.receive_count, head.attempts
             FROM unnest(:messageGroup::text[], :firstSequence::int8[])
                  WITH ORDINALITY AS ready(message_group, first_sequence, position)
             CROSS JOIN LATERAL (
@@ -110,18 +113,19 @@ public class FifoDeliveryRepository {
             ORDER BY ready.position, head.sequence
             """);
 
-    /** Hides messages of locked message groups, raises their receive count, and returns them. */
+    /** Hides messages of locked message groups, raises their receive count, records the attempt, and returns them. */
     private static final String CLAIM = MessageSql.expand("""
             UPDATE fifo_delivery AS message
             SET visible_at = key.hidden_until, receive_count = receive_count + 1,
                 first_received_at = coalesce(first_received_at, :now), change_id = :changeId,
-                unconfirmed = key.unconfirmed
+                unconfirmed = key.unconfirmed, attempts = key.attempts
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                        :hiddenUntil::int8[], :unconfirmed::bool[])
-                 AS key(queue_id, consumer_group_id, message_group, sequence, hidden_until, unconfirmed)
+                        :hiddenUntil::int8[], :unconfirmed::bool[], :attempts::bytea[])
+                 AS key(queue_id, consumer_group_id, message_group, sequence, hidden_until, unconfirmed, attempts)
             WHERE ${fifoMessageIsAt(key)}
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
-                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body
+                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body,
+                      message.attempts
             """);
 
     /** Confirms the claims of messages in locked message groups. */
@@ -154,12 +158,12 @@ public class FifoDeliveryRepository {
             UPDATE fifo_delivery AS message
             SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
                 first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END,
-                change_id = :changeId, unconfirmed = false
+                change_id = :changeId, unconfirmed = false, attempts = ${attemptsAfter(key)}
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
                         :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[], :hiddenUntil::int8[],
-                        :takesBack::bool[])
+                        :takesBack::bool[], :attemptChange::bytea[])
                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, hidden_after,
-                        hidden_until, takes_back)
+                        hidden_until, takes_back, attempt_change)
             WHERE ${fifoMessageIsAt(key)}
               AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
               AND key.visible_at IN (${anyTime}, message.visible_at)
@@ -176,7 +180,8 @@ public class FifoDeliveryRepository {
 
     private static final String REMOVE = DELETE + """
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
-                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body
+                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body,
+                      message.attempts
             """;
 
     private static final String EXISTING = MessageSql.expand("""
@@ -229,8 +234,17 @@ public class FifoDeliveryRepository {
      *
      * @param receives how often it was received from its current queue
      * @param bytes the size of its body and attributes
+     * @param receiveCount includes the receives from the queue that it was dead-lettered from
      */
-    record Head(FifoKey key, long id, long visibleAt, long sentAt, int receives, long bytes) {}
+    record Head(
+            FifoKey key,
+            long id,
+            long visibleAt,
+            long sentAt,
+            int receives,
+            long bytes,
+            int receiveCount,
+            Attempts attempts) {}
 
     /**
      * Identifies one receive of a message.
@@ -262,18 +276,18 @@ public class FifoDeliveryRepository {
 
     /**
      * Locks the message groups and appends the messages in the given order. The messages must have no deduplication
-     * IDs.
+     * IDs. Returns their sequence numbers, by message ID.
      */
-    public void append(List<NewFifoDelivery> rows) {
-        append(lock(rows), rows);
+    public Map<Long, Long> append(List<NewFifoDelivery> rows) {
+        return append(lock(rows), rows);
     }
 
     /**
      * Like {@link #append(List)}, but the messages keep their sequence numbers, and so can go in front of others. They
      * must be sorted by these numbers, which their message groups must not have.
      */
-    public void insertInSequence(List<NewFifoDelivery> rows) {
-        store(lock(rows), rows);
+    public Map<Long, Long> insertInSequence(List<NewFifoDelivery> rows) {
+        return store(lock(rows), rows);
     }
 
     private MessageGroupLocks lock(List<NewFifoDelivery> rows) {
@@ -287,12 +301,10 @@ public class FifoDeliveryRepository {
      * @return the sequence numbers of the appended messages, by message ID
      */
     Map<Long, Long> append(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
-        List<NewFifoDelivery> accepted = withoutDuplicates(assignSequences(locks, rows));
-        store(locks, accepted);
-        return accepted.stream().collect(Collectors.toMap(NewFifoDelivery::id, NewFifoDelivery::sequence));
+        return store(locks, withoutDuplicates(assignSequences(locks, rows)));
     }
 
-    private void store(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
+    private Map<Long, Long> store(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
         List<NewHead> heads = new ArrayList<>();
         for (NewFifoDelivery row : rows) {
             Tail tail = locks.tail(row.group());
@@ -312,6 +324,7 @@ public class FifoDeliveryRepository {
         }
         split(rows).forEach(this::insert);
         messageGroups.setHeads(heads);
+        return rows.stream().collect(Collectors.toMap(NewFifoDelivery::id, NewFifoDelivery::sequence));
     }
 
     /**
@@ -368,6 +381,7 @@ public class FifoDeliveryRepository {
                 .param("source", texts(rows, NewFifoDelivery::source))
                 .param("attributes", bytes(rows, NewFifoDelivery::attributes))
                 .param("body", bytes(rows, NewFifoDelivery::body))
+                .param("attempts", bytes(rows, row -> row.attempts().packed()))
                 .update();
     }
 
@@ -404,12 +418,19 @@ public class FifoDeliveryRepository {
                         row.getLong("visible_at"),
                         row.getLong("sent_at"),
                         row.getInt("receives"),
-                        row.getLong("bytes")))
+                        row.getLong("bytes"),
+                        row.getInt("receive_count"),
+                        Attempts.stored(row.getBytes("attempts"))))
                 .list();
     }
 
     /** Hides messages, raises their receive count, and returns them in any order. */
-    List<Claimed> claim(List<Head> heads, long now, ToLongFunction<Head> hiddenUntil, Predicate<Head> unconfirmed) {
+    List<Claimed> claim(
+            List<Head> heads,
+            long now,
+            ToLongFunction<Head> hiddenUntil,
+            Predicate<Head> unconfirmed,
+            Function<Head, Attempts> attempts) {
         long changeId = RowVersion.newChangeId();
         List<Claimed> claimed = new ArrayList<>();
         for (QueuePartition<Head> part :
@@ -419,6 +440,9 @@ public class FifoDeliveryRepository {
                             part.rows().stream().map(Head::key).toList())
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
                     .param("unconfirmed", booleans(part.rows(), unconfirmed))
+                    .param(
+                            "attempts",
+                            bytes(part.rows(), head -> attempts.apply(head).packed()))
                     .param("changeId", changeId)
                     .param("now", now)
                     .query((row, n) -> new Claimed(FifoRow.read(row, n), changeId))
@@ -457,6 +481,9 @@ public class FifoDeliveryRepository {
             withReceipts(HIDE_RECEIVED, part)
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
                     .param("takesBack", booleans(part.rows(), Settlement::takesBackReceive))
+                    .param(
+                            "attemptChange",
+                            bytes(part.rows(), each -> each.attemptChange(hiddenUntil.applyAsLong(each))))
                     .param("changeId", RowVersion.newChangeId())
                     .query(row -> {
                         hidden.put(Received.read(row, 0), row.getLong("id"));

@@ -156,8 +156,7 @@ public class FifoMessageProcessor {
             times.put(MessageGroupKey.of(each.receipt()), each.now());
         }
         Map<FifoKey, RowVersion> before = deliveries.existing(settlements.stream()
-                .filter(each -> each.rule() == ReceiptRule.LATEST
-                        && (!each.deletes() || each.receipt().visibleAt() <= each.now()))
+                .filter(each -> each.rule() == ReceiptRule.LATEST && !each.deletes())
                 .map(each -> FifoKey.of(each.receipt()))
                 .toList()); // these can succeed although they are late
         refuseSecondHolders(changes.values(), before);
@@ -169,22 +168,20 @@ public class FifoMessageProcessor {
         List<FifoKey> missed = new ArrayList<>();
         for (Settlement each : settlements) {
             Received received = Received.of(each);
-            boolean late = isLate(each, before.get(received.key()));
             if (each.deletes() && deleted.remove(received)) {
-                done.put(each, Settled.DONE.withLate(late));
+                done.put(each, Settled.DONE);
             } else if (!each.deletes() && hidden.containsKey(received)) {
                 long id = Objects.requireNonNull(isOnce(each) ? hidden.remove(received) : hidden.get(received));
                 long until = Objects.requireNonNull(changes.get(received)).hiddenUntil();
-                done.put(
-                        each,
-                        Settled.moved(each.receipt().hiddenUntil(until), id).withLate(late));
+                done.put(each, Settled.moved(each.receipt().hiddenUntil(until), id));
             } else {
                 missed.add(received.key());
             }
         }
         Map<FifoKey, RowVersion> existing = deliveries.existing(missed);
         return settlements.stream()
-                .map(each -> done.getOrDefault(each, refused(each, existing.get(FifoKey.of(each.receipt())))))
+                .map(each -> done.getOrDefault(
+                        each, existing.containsKey(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE))
                 .toList();
     }
 
@@ -208,14 +205,6 @@ public class FifoMessageProcessor {
                 && row.receiveCount() == change.receipt().receiveCount()
                 && row.visibleAt() <= change.now()
                 && change.hiddenUntil() > change.now();
-    }
-
-    private static Settled refused(Settlement settlement, @Nullable RowVersion row) {
-        return row == null ? Settled.GONE : Settled.STALE.withLate(isLate(settlement, row));
-    }
-
-    private static boolean isLate(Settlement settlement, @Nullable RowVersion row) {
-        return row != null && settlement.isLate(row.visibleAt(), row.receiveCount());
     }
 
     private static boolean isOnce(Settlement settlement) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import java.sql.ResultSet;
@@ -22,7 +23,8 @@ public record FifoRow(
         long sentAt,
         @Nullable String source,
         byte @Nullable [] attributes,
-        byte[] body) {
+        byte[] body,
+        Attempts attempts) {
 
     /** Maps a row of {@code fifo_delivery}. */
     public static FifoRow read(ResultSet row, int number) throws SQLException {
@@ -35,11 +37,21 @@ public record FifoRow(
                 row.getLong("sent_at"),
                 row.getString("source"),
                 row.getBytes("attributes"),
-                row.getBytes("body"));
+                row.getBytes("body"),
+                Attempts.stored(row.getBytes("attempts")));
     }
 
     public Message message() {
         return new Message(
-                id, body, PackedAttributes.unpack(attributes), sentAt, 0, null, messageGroup, sequence, source);
+                id,
+                body,
+                PackedAttributes.unpack(attributes),
+                sentAt,
+                0,
+                null,
+                messageGroup,
+                sequence,
+                source,
+                attempts);
     }
 }

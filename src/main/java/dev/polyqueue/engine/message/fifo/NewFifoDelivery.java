@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
@@ -35,7 +36,8 @@ public record NewFifoDelivery(
         long firstReceivedAt,
         @Nullable String source,
         byte @Nullable [] attributes,
-        byte[] body) {
+        byte[] body,
+        Attempts attempts) {
 
     private static final String WHOLE_QUEUE = "";
     private static final int NO_RECEIVES = 0;
@@ -59,7 +61,8 @@ public record NewFifoDelivery(
                 NEVER,
                 null,
                 PackedAttributes.pack(message.attributes()),
-                message.body());
+                message.body(),
+                routed.attempts());
     }
 
     /** OCI's sequence numbers are JSON numbers, so they stay below 2^53, where JavaScript would round them. */
@@ -88,12 +91,19 @@ public record NewFifoDelivery(
                 NEVER,
                 null,
                 row.attributes(),
-                row.body());
+                row.body(),
+                Attempts.NONE);
     }
 
     /** A message that its API has rewritten for another queue, as MNS does with dead letters. It is visible at once. */
     public static NewFifoDelivery rewritten(
-            MessageGroupKey group, NewMessage message, long id, long sentAt, @Nullable String source, long now) {
+            MessageGroupKey group,
+            NewMessage message,
+            long id,
+            long sentAt,
+            @Nullable String source,
+            Attempts attempts,
+            long now) {
         byte[] attributes = PackedAttributes.pack(message.attributes());
         return new NewFifoDelivery(
                 group,
@@ -108,7 +118,8 @@ public record NewFifoDelivery(
                 NEVER,
                 source,
                 attributes,
-                message.body());
+                message.body(),
+                attempts);
     }
 
     /** A dead letter, which is visible at once. In SQS it counts as newly sent, while in OCI it expires as before. */
@@ -126,7 +137,8 @@ public record NewFifoDelivery(
                 row.firstReceivedAt(),
                 target.source(),
                 row.attributes(),
-                row.body());
+                row.body(),
+                row.attempts().deadLettered(now));
     }
 
     NewFifoDelivery withSequence(long newSequence) {
@@ -143,7 +155,8 @@ public record NewFifoDelivery(
                 firstReceivedAt,
                 source,
                 attributes,
-                body);
+                body,
+                attempts);
     }
 
     DeduplicationKey deduplicationKey() {

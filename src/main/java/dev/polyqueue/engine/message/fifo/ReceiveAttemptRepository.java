@@ -59,7 +59,7 @@ class ReceiveAttemptRepository {
      * hidden for another time. If the messages together are too large, only their total size is returned.
      */
     private static final String READ = MessageSql.expand("""
-            SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source,
+            SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attempts,
                    CASE WHEN bytes <= :maxBytes THEN attributes END AS attributes,
                    CASE WHEN bytes <= :maxBytes THEN body ELSE '' END AS body, bytes
             FROM (

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.DeliveryAttempt.End;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.fifo.ReceiveAttemptRepository.Stored;
@@ -60,7 +61,8 @@ public class ReceiveAttemptStore {
             return new Attempt.NotRepeatable();
         }
         List<Settlement> changes = receipts.stream()
-                .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, false, now))
+                .map(receipt ->
+                        new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, false, End.NONE, now))
                 .toList();
         deliveries.hideReceived(changes, change -> now + timeoutMillis);
         messageGroups.updateHeads(keys, now);

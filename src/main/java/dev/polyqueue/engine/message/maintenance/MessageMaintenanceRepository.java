@@ -146,6 +146,7 @@ class MessageMaintenanceRepository {
                     "fifo_message_group",
                     "fifo_deduplication",
                     "moved_delivery",
+                    "dead_letter_address",
                     "receive_attempt")
             .map("""
                     DELETE FROM %1$s WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
@@ -176,6 +177,13 @@ class MessageMaintenanceRepository {
     private static final String OLD_ATTEMPTS = MessageSql.expand("""
             DELETE FROM receive_attempt WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM receive_attempt
+              WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
+              ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
+            """);
+
+    private static final String OLD_DEAD_LETTER_ADDRESSES = MessageSql.expand("""
+            DELETE FROM dead_letter_address WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
+              SELECT ctid FROM dead_letter_address
               WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """);
@@ -357,6 +365,10 @@ class MessageMaintenanceRepository {
 
     int deleteReceiveAttempts(Shard<MaintainedConsumerGroup> shard, long expiredFrom, long until) {
         return deleteBetween(shard.sql(jdbc, OLD_ATTEMPTS), expiredFrom, until);
+    }
+
+    int deleteDeadLetterAddresses(Shard<MaintainedConsumerGroup> shard, long expiredUntil) {
+        return deleteBetween(shard.sql(jdbc, OLD_DEAD_LETTER_ADDRESSES), 0, expiredUntil);
     }
 
     int deleteMessageGroups(Shard<MaintainedConsumerGroup> shard, long emptiedFrom, long until) {

@@ -35,6 +35,11 @@ class MessageMaintenanceScheduler {
         Pacing.BACKGROUND.repeat(service::removeOldMoves);
     }
 
+    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void removeOldDeadLetterAddresses() {
+        Pacing.BACKGROUND.repeat(service::removeOldDeadLetterAddresses);
+    }
+
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void removeSettledPayloads() {
         Pacing.BACKGROUND.repeat(service::removeSettledPayloads);

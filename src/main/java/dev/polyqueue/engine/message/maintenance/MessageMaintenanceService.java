@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
@@ -160,6 +161,15 @@ public class MessageMaintenanceService {
             fifoStateRemovedUntil = now - LATE_WRITES_MILLIS;
         }
         return removed;
+    }
+
+    /** Forgets where dead letters went, once no late delete is expected any more. */
+    public int removeOldDeadLetterAddresses() {
+        long now = clocks.service().now();
+        return sum(remove(
+                Stream.concat(consumerGroups(false).stream(), consumerGroups(true).stream())
+                        .toList(),
+                shard -> repository.deleteDeadLetterAddresses(shard, now)));
     }
 
     /** Removes the entries of {@code moved_delivery} whose deliveries are gone. */

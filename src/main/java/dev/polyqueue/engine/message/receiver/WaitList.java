@@ -289,6 +289,9 @@ final class WaitList {
                 key.channel,
                 key.onlyNew,
                 chosen.stream().mapToInt(receiver -> receiver.request.limit()).toArray(),
+                chosen.stream()
+                        .map(receiver -> receiver.request.caller().name())
+                        .toList(),
                 first.request.maxBytes(),
                 guard.timeoutMillis(first.request.visibilityTimeoutMillis()),
                 since,

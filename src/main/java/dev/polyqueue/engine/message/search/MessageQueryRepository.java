@@ -139,7 +139,7 @@ class MessageQueryRepository {
     private static final String PEEK = MessageSql.expand("""
             SELECT next.bucket, next.visible_at, next.id, next.receive_count, next.first_received_at, next.sent_at,
                    next.source, next.channel, coalesce(next.attributes, payload.attributes) AS attributes,
-                   coalesce(next.body, payload.body) AS body
+                   coalesce(next.body, payload.body) AS body, next.attempts
             FROM ${allBuckets(queue_id = :queueId AND consumer_group_id = :consumerGroupId)} AS used
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
@@ -160,7 +160,7 @@ class MessageQueryRepository {
      */
     private static final String PEEK_FIFO = MessageSql.expand("""
             SELECT head.message_group, head.sequence, head.id, head.receive_count, head.first_received_at,
-                   head.sent_at, head.source, head.attributes, head.body, head.visible_at
+                   head.sent_at, head.source, head.attributes, head.body, head.visible_at, head.attempts
             FROM (
               SELECT message_group, ready_at, first_sequence FROM fifo_message_group AS candidate
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
@@ -188,7 +188,8 @@ class MessageQueryRepository {
      * are never read.
      */
     private static final String BROWSE = MessageSql.expand("""
-            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
+            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body,
+                   attempts
             FROM (
               SELECT *, coalesce(sum(${bytesOf(found)}) OVER (
                           ORDER BY bucket, visible_at, id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0)
@@ -196,6 +197,7 @@ class MessageQueryRepository {
               FROM (
                 SELECT delivery.bucket, delivery.visible_at, delivery.id, delivery.receive_count,
                        delivery.first_received_at, delivery.sent_at, delivery.source, delivery.channel,
+                       delivery.attempts,
                        coalesce(delivery.attributes, payload.attributes) AS attributes,
                        coalesce(delivery.body, payload.body) AS body
                 FROM delivery
@@ -214,13 +216,13 @@ class MessageQueryRepository {
     /** Like {@link #BROWSE}. No index has the order of sending across message groups, so it sorts the whole queue. */
     private static final String BROWSE_FIFO = MessageSql.expand("""
             SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body,
-                   visible_at
+                   visible_at, attempts
             FROM (
               SELECT *, coalesce(sum(${bytesOf(found)}) OVER (
                           ORDER BY sequence ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS before
               FROM (
                 SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body,
-                       visible_at
+                       visible_at, attempts
                 FROM fifo_delivery
                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
                   AND (visible_at <= :now

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -44,7 +45,7 @@ class MessageSearchRepository {
             SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
                    delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                   coalesce(delivery.body, payload.body) AS body
+                   coalesce(delivery.body, payload.body) AS body, delivery.attempts
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
             WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
@@ -58,7 +59,7 @@ class MessageSearchRepository {
             SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
                    delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                   coalesce(delivery.body, payload.body) AS body
+                   coalesce(delivery.body, payload.body) AS body, delivery.attempts
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
             WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
@@ -81,7 +82,7 @@ class MessageSearchRepository {
             CROSS JOIN LATERAL (
               SELECT delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
                      delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                     coalesce(delivery.body, payload.body) AS body
+                     coalesce(delivery.body, payload.body) AS body, delivery.attempts
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
               WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
@@ -132,7 +133,7 @@ class MessageSearchRepository {
                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
                    delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
                    CASE WHEN :withBody::boolean THEN coalesce(delivery.body, payload.body) END AS body,
-                   octet_length(coalesce(delivery.body, payload.body)) AS body_bytes
+                   octet_length(coalesce(delivery.body, payload.body)) AS body_bytes, delivery.attempts
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
             WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
@@ -166,7 +167,7 @@ class MessageSearchRepository {
     /** Reads one FIFO message, with the same columns as {@link #FIND}. */
     private static final String FIND_FIFO = MessageSql.expand("""
             SELECT ${defaultBucket} AS bucket, visible_at, id, message_group, sequence, receive_count,
-                   first_received_at, sent_at, source, NULL AS channel, attributes,
+                   first_received_at, sent_at, source, NULL AS channel, attributes, attempts,
                    CASE WHEN :withBody::boolean THEN body END AS body, octet_length(body) AS body_bytes
             FROM fifo_delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
@@ -180,7 +181,7 @@ class MessageSearchRepository {
     private static final String GROUPS = MessageSql.expand("""
             SELECT ${defaultBucket} AS bucket, first.visible_at, first.id, first.message_group, first.sequence,
                    first.receive_count, first.first_received_at, first.sent_at, first.source, NULL AS channel,
-                   NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
+                   first.attempts, NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
                    octet_length(first.body) AS body_bytes, counted.messages, chosen.ready_at,
                    chosen.first_sequence AS cursor
             FROM (
@@ -210,7 +211,7 @@ class MessageSearchRepository {
     private static final String MOST_RECEIVED_GROUPS = MessageSql.expand("""
             SELECT ${defaultBucket} AS bucket, first.visible_at, first.id, first.message_group, first.sequence,
                    first.receive_count, first.first_received_at, first.sent_at, first.source, NULL AS channel,
-                   NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
+                   first.attempts, NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
                    octet_length(first.body) AS body_bytes, counted.messages, first.ready_at, 0 AS cursor
             FROM (
               SELECT first.*, ready_at FROM fifo_message_group
@@ -266,9 +267,11 @@ class MessageSearchRepository {
                 SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at,
                        source, channel, CASE WHEN matches THEN attributes END AS attributes,
                        CASE WHEN matches THEN substring(body FROM 1 FOR :bodyBytes) END AS body,
+                       CASE WHEN matches THEN attempts END AS attempts,
                        octet_length(body) AS body_bytes, matches, number
                 FROM (
-                  SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
+                  SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0)
+                                + coalesce(octet_length(attempts), 0))
                               OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
                   FROM (
                     SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
@@ -555,7 +558,8 @@ class MessageSearchRepository {
                 channel == null ? null : new Channel(channel, bucket),
                 messageGroup,
                 sequence,
-                row.getString("source"));
+                row.getString("source"),
+                Attempts.stored(row.getBytes("attempts")));
         MessagePosition position =
                 new MessagePosition(bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""));
         return new FoundMessage(

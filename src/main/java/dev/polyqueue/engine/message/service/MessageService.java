@@ -325,6 +325,11 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 });
     }
 
+    /** Adds a function's error to the attempts of these receives, even if the messages are dead letters by now. */
+    public CompletableFuture<?> recordFailure(Queue queue, List<Receipt> receipts, String error) {
+        return store.recordFailure(queue, receipts, error);
+    }
+
     /**
      * Makes the messages of an undelivered response visible again, so that another receiver gets them at once (SQS
      * contract section 5.3). A failure is only logged, because they also return when their visibility timeout ends.

@@ -24,9 +24,8 @@ final class Recipients {
 
     RoutedMessage route(SendRequest request, NewMessage message) {
         ConsumerGroup only = request.recipient();
-        return only == null
-                ? new RoutedMessage(request.queue(), message, of(request.queue(), message))
-                : new RoutedMessage(request.queue(), message, List.of(only), true);
+        List<ConsumerGroup> recipients = only == null ? of(request.queue(), message) : List.of(only);
+        return new RoutedMessage(request.queue(), message, recipients, only != null, request.attempts());
     }
 
     /** The enabled consumer groups whose filter selects the message, in the order of the queue's consumer groups. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.service;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -11,11 +12,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param recipient the only consumer group that gets them, whatever its filter, as in a redrive; null for every group
  *     that selects them
+ * @param attempts those that the messages arrive with, as the dead letter of a failed push does
  */
 public record SendRequest(
-        Queue queue, List<NewMessage> messages, @Nullable ConsumerGroup recipient) {
+        Queue queue, List<NewMessage> messages, @Nullable ConsumerGroup recipient, Attempts attempts) {
+
+    public SendRequest(Queue queue, List<NewMessage> messages, @Nullable ConsumerGroup recipient) {
+        this(queue, messages, recipient, Attempts.NONE);
+    }
 
     public SendRequest(Queue queue, List<NewMessage> messages) {
         this(queue, messages, null);
+    }
+
+    public SendRequest after(Attempts earlier) {
+        return new SendRequest(queue, messages, recipient, earlier);
     }
 }

@@ -9,6 +9,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
@@ -54,12 +55,12 @@ public class DeliveryRepository {
      */
     private static final String INSERT = MessageSql.expand("""
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
-                                  message_group_hash, attributes, body,
+                                  message_group_hash, attributes, body, attempts,
                                   receive_count, previous_receives, first_received_at, source, change_id, unconfirmed)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
                     unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:channel::text[]),
                     unnest(array_replace(:messageGroupHash::int8[], ${noMessageGroup}, NULL)),
-                    unnest(:attributes::bytea[]), unnest(:body::bytea[]),
+                    unnest(:attributes::bytea[]), unnest(:body::bytea[]), unnest(:attempts::bytea[]),
                     DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
             """, Map.of("noMessageGroup", NewDelivery.NO_MESSAGE_GROUP));
 
@@ -122,7 +123,8 @@ public class DeliveryRepository {
               FROM generate_series(search.last_scan - search.scans + 1, search.last_scan) AS scan
               CROSS JOIN LATERAL (
                 SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
-                       coalesce(${bytesOf(delivery)}, ${payloadBytes}) AS bytes, message_group_hash
+                       coalesce(${bytesOf(delivery)}, ${payloadBytes}) AS bytes, message_group_hash,
+                       receive_count, attempts
                 FROM delivery
                 WHERE ${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
                   AND bucket = (:bucket::int4[])[scan]
@@ -145,22 +147,23 @@ public class DeliveryRepository {
 
     /**
      * The second half of a claim: hides locked deliveries until their visibility timeout ends, raises their receive
-     * count, and returns them. A delivery without a body shares its content with other consumer groups, and gets it
-     * from {@code payload}.
+     * count, records the attempt, and returns them. A delivery without a body shares its content with other consumer
+     * groups, and gets it from {@code payload}.
      */
     private static final String CLAIM = MessageSql.expand("""
             WITH claimed AS (
               UPDATE delivery
               SET bucket = key.next_bucket, visible_at = key.hidden_until, receive_count = receive_count + 1,
                   first_received_at = coalesce(first_received_at, key.now), change_id = :changeId,
-                  unconfirmed = key.unconfirmed
+                  unconfirmed = key.unconfirmed, attempts = key.attempts
               FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
-                          :id::int8[], :nextBucket::int4[], :hiddenUntil::int8[], :now::int8[], :unconfirmed::bool[])
+                          :id::int8[], :nextBucket::int4[], :hiddenUntil::int8[], :now::int8[], :unconfirmed::bool[],
+                          :attempts::bytea[])
                    AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now,
-                          unconfirmed)
+                          unconfirmed, attempts)
               WHERE ${deliveryIsAt(key)}
               RETURNING delivery.*)
-            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
+            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attempts,
                    coalesce(claimed.attributes, shared.attributes) AS attributes,
                    coalesce(claimed.body, shared.body) AS body, queue_id, consumer_group_id
             FROM claimed LEFT JOIN LATERAL (
@@ -197,10 +200,11 @@ public class DeliveryRepository {
             UPDATE delivery
             SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
                 first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END,
-                change_id = :changeId, unconfirmed = false
+                change_id = :changeId, unconfirmed = false, attempts = ${attemptsAfter(key)}
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
-                        :id::int8[], :receives::int4[], :hiddenUntil::int8[], :takesBack::bool[])
-                 AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until, takes_back)
+                        :id::int8[], :receives::int4[], :hiddenUntil::int8[], :takesBack::bool[], :attemptChange::bytea[])
+                 AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until, takes_back,
+                        attempt_change)
             WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
@@ -227,10 +231,10 @@ public class DeliveryRepository {
      */
     private static final String INSERT_PLACEHOLDERS = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
-                                  message_group_hash, attributes, body,
+                                  message_group_hash, attributes, body, attempts,
                                   receive_count, previous_receives, first_received_at, source, change_id, unconfirmed)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
-                    unnest(:id::int8[]), 0, DEFAULT, DEFAULT, DEFAULT, DEFAULT,
+                    unnest(:id::int8[]), 0, DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT,
                     DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
             ON CONFLICT DO NOTHING
             RETURNING queue_id, consumer_group_id, bucket, visible_at, id
@@ -289,6 +293,7 @@ public class DeliveryRepository {
     /**
      * Moves locked deliveries to a dead-letter target, without passing their content through the server. They keep
      * their receive count. {@code previous_receives} records it too, so that the target's own limit counts from zero.
+     * They keep their attempts too, behind an entry for this move.
      */
     private static final String DEAD_LETTER = MessageSql.expand("""
             WITH removed AS (
@@ -299,10 +304,11 @@ public class DeliveryRepository {
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count,
                                   previous_receives, first_received_at, source, channel, message_group_hash,
-                                  attributes, body, change_id, unconfirmed)
+                                  attributes, body, change_id, unconfirmed, attempts)
             SELECT :targetQueueId, :targetConsumerGroupId, removed.bucket, :now, removed.id, removed.sent_at,
                    removed.receive_count, removed.receive_count, removed.first_received_at, :source, removed.channel,
-                   removed.message_group_hash, removed.attributes, removed.body, NULL::int8, NULL::bool
+                   removed.message_group_hash, removed.attributes, removed.body, NULL::int8, NULL::bool,
+                   :move::bytea || coalesce(removed.attempts, '')
             FROM removed
             """);
 
@@ -363,8 +369,16 @@ public class DeliveryRepository {
      * @param receives how often it was received from its current queue
      * @param bytes the size of its body and attributes
      * @param messageGroupHash see {@link NewDelivery}
+     * @param receiveCount includes the receives from the queue that it was dead-lettered from
      */
-    record LockedDelivery(DeliveryKey key, long sentAt, int receives, long bytes, long messageGroupHash) {
+    record LockedDelivery(
+            DeliveryKey key,
+            long sentAt,
+            int receives,
+            long bytes,
+            long messageGroupHash,
+            int receiveCount,
+            Attempts attempts) {
 
         static LockedDelivery read(ClaimRequest request, ResultSet row) throws SQLException {
             DeliveryKey key = new DeliveryKey(
@@ -379,7 +393,9 @@ public class DeliveryRepository {
                     row.getLong("sent_at"),
                     row.getInt("receives"),
                     row.getLong("bytes"),
-                    row.getLong("message_group_hash"));
+                    row.getLong("message_group_hash"),
+                    row.getInt("receive_count"),
+                    Attempts.stored(row.getBytes("attempts")));
         }
 
         boolean hasMessageGroup() {
@@ -414,6 +430,7 @@ public class DeliveryRepository {
                     .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
                     .param("attributes", bytes(rows, NewDelivery::attributes))
                     .param("body", bytes(rows, NewDelivery::body))
+                    .param("attempts", bytes(rows, row -> row.attempts().packed()))
                     .update();
         }
     }
@@ -484,6 +501,7 @@ public class DeliveryRepository {
                     .param("hiddenUntil", longs(rows, SelectedDelivery::hiddenUntil))
                     .param("now", longs(rows, SelectedDelivery::now))
                     .param("unconfirmed", booleans(rows, SelectedDelivery::unconfirmed))
+                    .param("attempts", bytes(rows, row -> row.attempts().packed()))
                     .param("changeId", changeId)
                     .query(result -> {
                         DeliveryRow row = DeliveryRow.read(result, 0);
@@ -495,7 +513,8 @@ public class DeliveryRepository {
                                 row.id(),
                                 row.receiveCount());
                         claimed.put(key.deliveryId(), new Claimed(row, changeId));
-                        if (row.receiveCount() > 1) {
+                        // A dead letter has a recorded address, even if MNS has made it a new message.
+                        if (row.receiveCount() > 1 || row.source() != null) {
                             receivedAgain.add(key);
                         }
                     });
@@ -537,6 +556,9 @@ public class DeliveryRepository {
                     .param(
                             "takesBack",
                             booleans(part.rows(), key -> change.apply(key).takesBackReceive()))
+                    .param(
+                            "attemptChange",
+                            bytes(part.rows(), change.andThen(each -> each.attemptChange(each.hiddenUntil()))))
                     .param("changeId", RowVersion.newChangeId())
                     .query(DeliveryKey::read)
                     .list());
@@ -623,6 +645,7 @@ public class DeliveryRepository {
                     .param("targetQueueId", target.queue().id())
                     .param("targetConsumerGroupId", target.consumerGroupId())
                     .param("source", target.source(), Types.VARCHAR)
+                    .param("move", Attempts.NONE.deadLettered(now).packed())
                     .param("now", now)
                     .update();
         }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Message;
@@ -26,7 +27,8 @@ public record DeliveryRow(
         @Nullable String source,
         @Nullable String channel,
         byte @Nullable [] attributes,
-        byte[] body) {
+        byte[] body,
+        Attempts attempts) {
 
     /**
      * Maps a row of {@code delivery}. Claims, peeks, browsing, redrives and the dead-lettering of MNS share this
@@ -43,7 +45,8 @@ public record DeliveryRow(
                 row.getString("source"),
                 row.getString("channel"),
                 row.getBytes("attributes"),
-                Objects.requireNonNullElse(row.getBytes("body"), new byte[0]));
+                Objects.requireNonNullElse(row.getBytes("body"), new byte[0]),
+                Attempts.stored(row.getBytes("attempts")));
     }
 
     public Message message() {
@@ -56,6 +59,7 @@ public record DeliveryRow(
                 channel == null ? null : new Channel(channel, bucket),
                 null,
                 0,
-                source);
+                source,
+                attempts);
     }
 }

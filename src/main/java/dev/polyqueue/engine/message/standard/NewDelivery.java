@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -28,7 +29,8 @@ public record NewDelivery(
         @Nullable String channel,
         long messageGroupHash,
         byte @Nullable [] attributes,
-        byte @Nullable [] body) {
+        byte @Nullable [] body,
+        Attempts attempts) {
 
     public static final long NO_MESSAGE_GROUP = 0;
 
@@ -64,7 +66,8 @@ public record NewDelivery(
                 message.channel() == null ? null : message.channel().name(),
                 messageGroupHash(message),
                 attributes,
-                body);
+                body,
+                routed.attempts());
     }
 
     /**
@@ -81,14 +84,25 @@ public record NewDelivery(
                 row.channel(),
                 messageGroupHash,
                 row.attributes(),
-                row.body());
+                row.body(),
+                Attempts.NONE);
     }
 
     /** An empty message that belongs to no queue, for finding out whether messages can be stored. */
     static NewDelivery probe(long unusedQueueId, long id) {
         long epoch = 0;
         return new NewDelivery(
-                unusedQueueId, NOBODY, Buckets.DEFAULT, epoch, id, epoch, null, NO_MESSAGE_GROUP, null, new byte[0]);
+                unusedQueueId,
+                NOBODY,
+                Buckets.DEFAULT,
+                epoch,
+                id,
+                epoch,
+                null,
+                NO_MESSAGE_GROUP,
+                null,
+                new byte[0],
+                Attempts.NONE);
     }
 
     DeliveryKey key() {

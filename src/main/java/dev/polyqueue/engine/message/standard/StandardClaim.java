@@ -193,12 +193,24 @@ final class StandardClaim {
             }
         }
         Stream<LockedDelivery> rows = carryOut(plan).stream();
-        return (bucketing == Bucketing.RECEIVE_STATE && !fair
+        return assign((bucketing == Bucketing.RECEIVE_STATE && !fair
                         ? rows.sorted(Comparator.comparingLong(row -> row.key().id()))
                         : rows)
-                .map(row ->
-                        new SelectedDelivery(row.key(), request, now, request.needsConfirmation(route, row.receives())))
-                .toList();
+                .toList());
+    }
+
+    /** Gives each delivery the name of the receiver that {@link #deliver} will hand it to. */
+    private List<SelectedDelivery> assign(List<LockedDelivery> rows) {
+        List<SelectedDelivery> selected = new ArrayList<>(rows.size());
+        for (int receiver = deliveriesByReceiver.size(); selected.size() < rows.size(); receiver++) {
+            String consumer = request.consumers().get(receiver);
+            int to = Math.min(selected.size() + request.limits()[receiver], rows.size());
+            for (LockedDelivery row : rows.subList(selected.size(), to)) {
+                boolean unconfirmed = request.needsConfirmation(route, row.receives());
+                selected.add(new SelectedDelivery(row, request, consumer, now, unconfirmed));
+            }
+        }
+        return selected;
     }
 
     /** Divides the claimed messages among the receivers of the current search. */

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.store.Settlement;
@@ -12,7 +11,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,9 +25,6 @@ final class StandardSettlement {
     private final List<Settlement> settlements;
     private final Map<Settlement, Settled> results = new IdentityHashMap<>();
 
-    /** What {@link #locate} has found for the settlements that were not done at the position in their receipts. */
-    private final Map<Settlement, Optional<DeliveryKey>> located = new IdentityHashMap<>();
-
     StandardSettlement(DeliveryRepository deliveries, List<Settlement> settlements) {
         this.deliveries = deliveries;
         this.settlements = settlements;
@@ -38,34 +33,20 @@ final class StandardSettlement {
     List<Settled> run() {
         settle(settlements.stream().filter(each -> !each.deletes()).toList());
         settle(settlements.stream().filter(Settlement::deletes).toList());
-        return settlements.stream().map(this::result).toList();
+        return settlements.stream()
+                .map(each -> results.getOrDefault(each, Settled.GONE))
+                .toList();
     }
 
-    private Settled result(Settlement settlement) {
-        Settled result = results.getOrDefault(settlement, Settled.GONE);
-        Optional<DeliveryKey> row = located.get(settlement);
-        Receipt receipt = settlement.receipt();
-        return result.withLate(
-                row == null
-                        ? result.outcome() == Settled.Outcome.DONE
-                                && settlement.isLate(receipt.visibleAt(), receipt.receiveCount())
-                        : row.filter(key -> settlement.isLate(key.visibleAt(), key.receiveCount()))
-                                .isPresent());
-    }
-
-    /** Looks up the current key and receive count of each settlement's delivery. Runs no statement for none. */
+    /** Looks up the current key of each settlement's delivery. */
     private Collection<DeliveryKey> locate(Collection<Settlement> wanted) {
-        Map<DeliveryId, DeliveryKey> rows = deliveries.locate(
-                wanted.stream().map(StandardSettlement::keyInReceipt).toList());
-        wanted.forEach(each -> located.put(each, Optional.ofNullable(rows.get(DeliveryId.of(each.receipt())))));
-        return rows.values();
+        return deliveries
+                .locate(wanted.stream().map(StandardSettlement::keyInReceipt).toList())
+                .values();
     }
 
     /** Settlements of the same delivery run one after another, so that each sees the result of the previous one. */
     private void settle(List<Settlement> sameKind) {
-        locate(sameKind.stream()
-                .filter(each -> each.deletes() && hasExpired(each))
-                .toList());
         List<Settlement> remaining =
                 sameKind.stream().filter(each -> !hasExpired(each)).toList();
         while (!remaining.isEmpty()) {
@@ -82,7 +63,7 @@ final class StandardSettlement {
     }
 
     private static boolean hasExpired(Settlement settlement) {
-        return settlement.needsInFlight() && settlement.receipt().visibleAt() <= settlement.now();
+        return settlement.needsInFlight() && settlement.isPastReceipt();
     }
 
     /** Settles distinct deliveries. Follows those that others keep moving, until each is settled or gone. */

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param onlyNew see {@code Receive.onlyNew}
  * @param limits the maximum number of deliveries for each receiver, each at least 1. The messages of a FIFO message
  *     group all go to one receiver, and each receiver gets messages of one channel only
+ * @param consumers the {@linkplain dev.polyqueue.engine.message.Caller#name name} of each receiver
  * @param maxBytes the maximum stored size of all deliveries together, see {@code Receive.maxBytes}
  * @param visibleSince the time, in epoch milliseconds, to which the claim must lower its watermarks, because messages
  *     were committed there after an earlier claim had passed; {@link Long#MAX_VALUE} if there are none
@@ -28,6 +30,7 @@ public record ClaimRequest(
         @Nullable Channel channel,
         boolean onlyNew,
         int[] limits,
+        List<String> consumers,
         long maxBytes,
         long visibilityTimeoutMillis,
         long visibleSince,
@@ -44,6 +47,7 @@ public record ClaimRequest(
                 channel,
                 onlyNew,
                 limits,
+                consumers,
                 maxBytes,
                 visibilityTimeoutMillis,
                 Math.min(time, visibleSince),
@@ -58,6 +62,7 @@ public record ClaimRequest(
                 channel,
                 onlyNew,
                 limits,
+                consumers,
                 maxBytes,
                 visibilityTimeoutMillis,
                 visibleSince,

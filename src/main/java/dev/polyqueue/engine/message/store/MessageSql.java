@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.message.PackedAttempts;
 import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.sql.SqlFragments;
 import java.util.Map;
@@ -124,6 +125,27 @@ public final class MessageSql {
     private static final String IS_DEAD_LETTER =
             "(receive_count - previous_receives >= %s.dead_letter_after AND visible_at < sent_at + %s.retention)";
 
+    /**
+     * <code>${hasCurrentAttempt}</code>: the newest entry in {@code attempts} is the row's latest receive, which
+     * therefore is not from before attempts were stored. {@link PackedAttempts} has the format.
+     */
+    private static final String HAS_CURRENT_ATTEMPT =
+            "substring(attempts FROM " + PackedAttempts.NUMBER_POSITION + " FOR 4) = int4send(receive_count)";
+
+    /** <code>${changedAttempts(bytes)}</code>: the attempts after a {@linkplain PackedAttempts#change change}. */
+    private static final String CHANGED_ATTEMPTS =
+            "overlay(attempts PLACING %s FROM " + PackedAttempts.CHANGE_POSITION + ")";
+
+    /**
+     * <code>${attemptsAfter(key)}</code>: the attempts after the visibility change in a row of {@code key}. A take-back
+     * removes the newest entry, which begins with its length.
+     */
+    private static final String ATTEMPTS_AFTER = """
+            CASE WHEN (${hasCurrentAttempt}) IS NOT TRUE THEN attempts
+                 WHEN %s.takes_back
+                   THEN nullif(substring(attempts FROM 256 * get_byte(attempts, 0) + get_byte(attempts, 1) + 1), '')
+                 ELSE ${changedAttempts(%s.attempt_change)} END""";
+
     private static final SqlFragments FRAGMENTS = CitusSql.FRAGMENTS.with(Map.ofEntries(
             entry("defaultBucket", Buckets.DEFAULT),
             entry("receivedBucket", Buckets.RECEIVED),
@@ -149,6 +171,9 @@ public final class MessageSql {
                             .map(provider -> "'" + provider.name() + "'")
                             .collect(joining(", "))),
             entry("ifDeadLetterQueue", IF_DEAD_LETTER_QUEUE),
+            entry("hasCurrentAttempt", HAS_CURRENT_ATTEMPT),
+            entry("changedAttempts", CHANGED_ATTEMPTS),
+            entry("attemptsAfter", ATTEMPTS_AFTER),
             entry("deadLetterAfter", DEAD_LETTER_AFTER),
             entry("isDeadLetter", IS_DEAD_LETTER)));
 

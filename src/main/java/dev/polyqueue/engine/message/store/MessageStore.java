@@ -51,6 +51,9 @@ public interface MessageStore {
      */
     CompletableFuture<?> confirm(Queue queue, List<Delivery> deliveries, long spareMillis);
 
+    /** See {@code MessageService.recordFailure}. */
+    CompletableFuture<?> recordFailure(Queue queue, List<Receipt> receipts, String error);
+
     /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     CompletableFuture<?> awaitWrites(Queue queue);
 

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.store;
 
+import dev.polyqueue.engine.message.DeliveryAttempt.End;
+import dev.polyqueue.engine.message.PackedAttempts;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import java.util.Objects;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMillis the new visibility timeout, or null to delete
  * @param takesBackReceive see {@code VisibilityChange.takeBack}
  * @param keepsPosition whether a timeout of 0 returns the message to its original position (OCI contract 3.3)
+ * @param end see {@code VisibilityChange}
  * @param now the time of the queue's account, in epoch milliseconds
  */
 public record Settlement(
@@ -19,6 +22,7 @@ public record Settlement(
         @Nullable Long timeoutMillis,
         boolean takesBackReceive,
         boolean keepsPosition,
+        End end,
         long now) {
 
     public boolean deletes() {
@@ -44,20 +48,18 @@ public record Settlement(
         return until == receipt.visibleAt() && needsInFlight() ? until + 1 : until;
     }
 
-    /**
-     * Whether a message's row proves that the consumer has outlasted its visibility timeout: the time in the receipt
-     * has passed, and the message has been received again or is visible. A row that became visible before that time was
-     * probably released.
-     *
-     * @param visibleAt the row's value before this settlement
-     */
-    public boolean isLate(long visibleAt, int receiveCount) {
-        boolean hadTimeout =
-                !takesBackReceive && receipt.receiveCount() > 0 && receipt.visibleAt() > receipt.receivedAt();
-        return hadTimeout
-                && receipt.visibleAt() <= now
-                && (receiveCount == receipt.receiveCount()
-                        ? receipt.visibleAt() <= visibleAt && visibleAt <= now
-                        : receiveCount > receipt.receiveCount());
+    /** What a visibility change writes into the message's current attempt, see {@code MessageSql}. */
+    public byte[] attemptChange(long hiddenUntil) {
+        return PackedAttempts.change(hiddenUntil, end, now);
+    }
+
+    /** Whether it shows that a consumer has worked on the message until now, as a release does not. */
+    public boolean canBeLate() {
+        return receipt.receiveCount() > 0 && (deletes() || end == End.TIMEOUT_CHANGED);
+    }
+
+    /** Whether the time in the receipt has passed. The consumer may have extended its timeout since. */
+    public boolean isPastReceipt() {
+        return receipt.visibleAt() <= now;
     }
 }

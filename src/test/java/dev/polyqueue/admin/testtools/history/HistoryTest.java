@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
@@ -59,13 +60,6 @@ class HistoryTest {
     }
 
     @Test
-    void aDeadLettersCauseIsNotGuessedIfItsReceivesAreMissing() {
-        recorder.deadLettered(queue, queue.primary(), queue, queue.primary(), List.of(1L), List.of(1L));
-
-        assertThat(DeadLetterCause.of(allEvents().get(0), Object::toString)).isEqualTo(DeadLetterCause.NOT_RECORDED);
-    }
-
-    @Test
     void laterEventsHaveTheBodyToo() {
         send(1, MAX_BYTES / 2);
         delete(1);
@@ -117,7 +111,7 @@ class HistoryTest {
     void aMessageMovedToAFifoQueueKeepsItsBodyUntilItsDeletion() {
         Queue fifo = new Queue(2, queue.key(), QueueKind.FIFO, queue.definition(), queue.consumerGroups(), 0, 0, 1);
         byte[] body = {42};
-        Message message = new Message(8, body, Attributes.NONE, 1, 0, null, "customer-1", 5, null);
+        Message message = new Message(8, body, Attributes.NONE, 1, 0, null, "customer-1", 5, null, Attempts.NONE);
         Receipt receipt = new Receipt(2, 1, 0, 1, 5, 1, 1, 1, "customer-1");
         NewMessage original = NewMessage.standard(body, Attributes.NONE, 0);
         recorder.sent(queue, routed(queue, original), List.of(new SentMessage(7, 0, false, false, 1, 1)));
@@ -140,8 +134,8 @@ class HistoryTest {
     @Test
     void receivesInTwoMessageGroupsMayShareASequenceNumber() {
         Queue fifo = new Queue(2, queue.key(), QueueKind.FIFO, queue.definition(), queue.consumerGroups(), 0, 0, 1);
-        Message first = new Message(7, new byte[1], Attributes.NONE, 1, 0, null, "eu", 5, null);
-        Message second = new Message(8, new byte[1], Attributes.NONE, 1, 0, null, "us", 5, null);
+        Message first = new Message(7, new byte[1], Attributes.NONE, 1, 0, null, "eu", 5, null, Attempts.NONE);
+        Message second = new Message(8, new byte[1], Attributes.NONE, 1, 0, null, "us", 5, null, Attempts.NONE);
         List<Receipt> receipts =
                 List.of(new Receipt(2, 1, 0, 2, 5, 1, 1, 1, "eu"), new Receipt(2, 1, 0, 2, 5, 1, 1, 1, "us"));
         recorder.received(

@@ -46,6 +46,17 @@ class MessageMaintenanceRepositoryIT {
     }
 
     @Test
+    void aDeadLettersAddressStaysUntilItHasExpiredAndIsNotLocked() {
+        jdbc.execute("""
+                INSERT INTO dead_letter_address
+                SELECT n, n, 1, 2, n, 0, 1, 2, 0, '', '' FROM generate_series(1, 3) AS n""");
+
+        try (HeldLock other = HeldLock.on(DATABASE, "dead_letter_address WHERE id = 1")) {
+            assertThat(repository.deleteDeadLetterAddresses(QUEUE, 2)).isOne();
+        }
+    }
+
+    @Test
     void anEmptyMessageGroupThatASendHasLockedIsSkipped() {
         jdbc.execute(MessageSql.expand("""
                 INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, first_sequence, ready_at)

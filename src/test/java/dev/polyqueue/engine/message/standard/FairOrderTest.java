@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import java.util.ArrayList;
@@ -121,7 +122,8 @@ class FairOrderTest {
     private void send(long group, int messages) {
         int bucket = group == NONE ? Buckets.DEFAULT : Buckets.GROUPED;
         for (int i = 0; i < messages; i++) {
-            visible.add(new LockedDelivery(new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group));
+            visible.add(new LockedDelivery(
+                    new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group, 0, Attempts.NONE));
         }
     }
 

@@ -199,13 +199,15 @@ final class LeaseKeeper {
         var unused = write(READY, () -> messages.changeVisibility(queue(), changes, rule));
     }
 
-    /** Lets messages return when they would have without a lease. */
-    void fail(List<HeldMessage> failed) {
+    /** Records the error in the messages' attempts, and lets them return when they would have without a lease. */
+    void fail(List<HeldMessage> failed, String error) {
         end(failed, () -> {
             List<HeldMessage> toChange = failed.stream()
                     .filter(message -> message.receipt().visibleAt() != returnsAt(message.receipt()))
                     .toList();
-            return hide(toChange, this::returnsAt);
+            return CompletableFuture.allOf(
+                    messages.recordFailure(queue(), HeldMessage.receipts(failed), error),
+                    hide(toChange, this::returnsAt));
         });
     }
 
@@ -242,7 +244,7 @@ final class LeaseKeeper {
     private CompletableFuture<List<Settled>> hide(List<HeldMessage> chosen, ToLongFunction<Receipt> until) {
         long now = clock.now();
         List<VisibilityChange> changes = HeldMessage.receipts(chosen).stream()
-                .map(receipt -> new VisibilityChange(receipt, Math.max(0, until.applyAsLong(receipt) - now)))
+                .map(receipt -> VisibilityChange.byServer(receipt, Math.max(0, until.applyAsLong(receipt) - now)))
                 .toList();
         return messages.changeVisibility(queue(), changes, ReceiptRule.ONCE);
     }

@@ -92,6 +92,6 @@ final class OutcomeHandler {
             return;
         }
         reporter.failed(leases.queue(), HeldMessage.receipts(failed), reason);
-        leases.fail(failed);
+        leases.fail(failed, reason);
     }
 }

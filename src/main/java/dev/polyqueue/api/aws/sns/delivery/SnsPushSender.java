@@ -33,6 +33,7 @@ import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.AccountWarningLog;
+import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushLog;
 import dev.polyqueue.platform.push.PushResult;
 import java.util.List;
@@ -307,6 +308,15 @@ class SnsPushSender implements PushSender {
             return DeliveryPolicy.ofSubscription(attributes.deliveryPolicy(), attributes.raw())
                     .under(DeliveryPolicy.ofTopic(TopicAttributes.of(topic).deliveryPolicy()));
         });
+    }
+
+    /** SNS generates random names, so the queue or the endpoint says more. */
+    @Override
+    public String label(Subscription subscription) {
+        String queue = subscription.endpoint().queue();
+        return queue == null
+                ? HttpAddress.withoutSecrets(subscription.endpoint().address())
+                : queue;
     }
 
     @Override

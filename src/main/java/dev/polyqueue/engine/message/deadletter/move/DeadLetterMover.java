@@ -1,10 +1,13 @@
 package dev.polyqueue.engine.message.deadletter.move;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.attempt.DeadLetterAddressRepository;
+import dev.polyqueue.engine.message.attempt.MessageAddress;
 import dev.polyqueue.engine.message.deadletter.DeadLetterFormat;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
@@ -27,6 +30,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +63,7 @@ public class DeadLetterMover implements DeadLetterSink {
     private final Map<Provider, DeadLetterFormat> formats;
     private final ApplicationEventPublisher events;
     private final UnconfirmedReceiveTracker unconfirmed;
+    private final DeadLetterAddressRepository addresses;
 
     DeadLetterMover(
             DeadLetterRouter router,
@@ -70,7 +76,8 @@ public class DeadLetterMover implements DeadLetterSink {
             CommitOrder commitOrder,
             List<DeadLetterFormat> formats,
             ApplicationEventPublisher events,
-            UnconfirmedReceiveTracker unconfirmed) {
+            UnconfirmedReceiveTracker unconfirmed,
+            DeadLetterAddressRepository addresses) {
         this.router = router;
         this.repository = repository;
         this.standard = standard;
@@ -82,6 +89,7 @@ public class DeadLetterMover implements DeadLetterSink {
         this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::provider, format -> format));
         this.events = events;
         this.unconfirmed = unconfirmed;
+        this.addresses = addresses;
     }
 
     @Override
@@ -151,13 +159,13 @@ public class DeadLetterMover implements DeadLetterSink {
             List<NewFifoDelivery> rows = fifo.remove(fifoKeys(route, messages)).stream()
                     .map(row -> NewFifoDelivery.deadLetter(row, target, now))
                     .toList();
-            if (route.source().hasFifoChannels()) {
-                fifo.insertInSequence(rows); // an OCI message keeps its sequence number for life
-            } else {
-                fifo.append(rows);
-            }
+            Map<Long, Long> sequences = route.source().hasFifoChannels()
+                    ? fifo.insertInSequence(rows) // an OCI message keeps its sequence number for life
+                    : fifo.append(rows);
+            saveAddresses(route, messages, each -> inFifoTarget(target, each.messageGroup(), sequences, each.id()));
         } else {
             standard.deadLetter(deliveryKeys(route, messages), target, now);
+            saveAddresses(route, messages, each -> inStandardTarget(target, each.bucket(), now, each.id()));
         }
         List<Long> sameIds = messages.stream().map(ExhaustedMessage::id).toList();
         announce(route, sameIds, sameIds, now);
@@ -167,12 +175,16 @@ public class DeadLetterMover implements DeadLetterSink {
     private LockResult moveAsNewMessages(DeadLetterRoute route, List<ExhaustedMessage> messages, long now) {
         DeadLetterTarget target = route.target();
         List<Message> originals = repository.read(route, messages);
-        List<IncomingMessage> incoming = new ArrayList<>();
+        Map<Long, IncomingMessage> byFormerId = new LinkedHashMap<>();
         for (Message message : originals) {
             NewMessage deadLetter = format(target.queue()).deadLetter(message, route.source(), target.queue());
-            incoming.add(
-                    new IncomingMessage(target.queue(), deadLetter, ids.next(), message.sentAt(), target.source()));
+            Attempts attempts = message.attempts().deadLettered(now);
+            byFormerId.put(
+                    message.id(),
+                    new IncomingMessage(
+                            target.queue(), deadLetter, ids.next(), message.sentAt(), target.source(), attempts));
         }
+        List<IncomingMessage> incoming = List.copyOf(byFormerId.values());
         LockResult lock = tryLock(
                 target, incoming.stream().map(each -> each.messageGroup().name()));
         if (lock != LockResult.LOCKED) {
@@ -183,13 +195,46 @@ public class DeadLetterMover implements DeadLetterSink {
         } else {
             standard.delete(deliveryKeys(route, messages));
         }
-        add(incoming, now);
+        Map<Long, Long> sequences = add(incoming, now);
+        saveAddresses(route, messages, each -> {
+            IncomingMessage added = Objects.requireNonNull(byFormerId.get(each.id()));
+            return target.queue().isFifo()
+                    ? inFifoTarget(target, added.messageGroup().name(), sequences, added.id())
+                    : inStandardTarget(target, added.message().bucket(), now, added.id());
+        });
         announce(
                 route,
                 originals.stream().map(Message::id).toList(),
                 incoming.stream().map(IncomingMessage::id).toList(),
                 now);
         return lock;
+    }
+
+    private void saveAddresses(
+            DeadLetterRoute route,
+            List<ExhaustedMessage> messages,
+            Function<ExhaustedMessage, MessageAddress> arrival) {
+        long queueId = route.source().id();
+        int groupId = route.consumerGroup().id();
+        Map<MessageAddress, MessageAddress> moves = new HashMap<>();
+        for (ExhaustedMessage each : messages) {
+            moves.put(
+                    route.source().isFifo()
+                            ? MessageAddress.fifo(queueId, groupId, each.messageGroup(), each.sequence())
+                            : MessageAddress.standard(queueId, groupId, each.bucket(), each.visibleAt(), each.id()),
+                    arrival.apply(each));
+        }
+        addresses.save(moves);
+    }
+
+    private static MessageAddress inStandardTarget(DeadLetterTarget target, int bucket, long visibleAt, long id) {
+        return MessageAddress.standard(target.queue().id(), target.consumerGroupId(), bucket, visibleAt, id);
+    }
+
+    private static MessageAddress inFifoTarget(
+            DeadLetterTarget target, String messageGroup, Map<Long, Long> sequences, long id) {
+        long sequence = Objects.requireNonNull(sequences.get(id));
+        return MessageAddress.fifo(target.queue().id(), target.consumerGroupId(), messageGroup, sequence);
     }
 
     /** @param messageGroupNames used only if the target is a FIFO queue */
@@ -215,26 +260,34 @@ public class DeadLetterMover implements DeadLetterSink {
             Queue destination = destinations.apply(message);
             long id = ids.next();
             incoming.add(new IncomingMessage(
-                    destination, format(destination).redriven(message, destination), id, now, null));
+                    destination, format(destination).redriven(message, destination), id, now, null, Attempts.NONE));
             moved.add(new Moved(message.id(), id, destination));
         }
         add(incoming, now);
         return moved;
     }
 
-    private void add(List<IncomingMessage> incoming, long now) {
+    /** Returns the sequence numbers of those that go to FIFO queues, by message ID. */
+    private Map<Long, Long> add(List<IncomingMessage> incoming, long now) {
         List<IncomingMessage> unordered = new ArrayList<>();
         List<NewFifoDelivery> ordered = new ArrayList<>();
         for (IncomingMessage each : incoming) {
             if (each.queue().isFifo()) {
                 ordered.add(NewFifoDelivery.rewritten(
-                        each.messageGroup(), each.message(), each.id(), each.sentAt(), each.source(), now));
+                        each.messageGroup(),
+                        each.message(),
+                        each.id(),
+                        each.sentAt(),
+                        each.source(),
+                        each.attempts(),
+                        now));
             } else {
                 unordered.add(each);
             }
         }
-        fifo.append(ordered);
+        Map<Long, Long> sequences = fifo.append(ordered);
         repository.insert(unordered, now);
+        return sequences;
     }
 
     private DeadLetterFormat format(Queue queue) {

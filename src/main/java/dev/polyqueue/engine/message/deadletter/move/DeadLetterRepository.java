@@ -132,7 +132,7 @@ class DeadLetterRepository {
     /** Reads messages of a standard queue, in the order in which they became due. */
     private static final String READ = """
             SELECT message.bucket, message.visible_at, message.id, receive_count, first_received_at, sent_at, source,
-                   channel, attributes, body
+                   channel, attributes, body, attempts
             FROM unnest(:bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(bucket, visible_at, id)
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
@@ -145,7 +145,7 @@ class DeadLetterRepository {
     /** Reads messages of a FIFO queue, in the given order. */
     private static final String READ_FIFO = """
             SELECT message.message_group, message.sequence, id, receive_count, first_received_at, sent_at, source,
-                   attributes, body
+                   attributes, body, attempts
             FROM unnest(:messageGroup::text[], :sequence::int8[]) WITH ORDINALITY AS key(message_group, sequence, number)
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
@@ -160,11 +160,11 @@ class DeadLetterRepository {
      */
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body,
-                                  visible_at, change_id, unconfirmed,
+                                  attempts, visible_at, change_id, unconfirmed,
                                   receive_count, previous_receives, first_received_at, channel, message_group_hash)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]),
                     unnest(:sentAt::int8[]), unnest(:source::text[]), unnest(:attributes::bytea[]),
-                    unnest(:body::bytea[]), :now, DEFAULT, DEFAULT,
+                    unnest(:body::bytea[]), unnest(:attempts::bytea[]), :now, DEFAULT, DEFAULT,
                     DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
             """;
 
@@ -278,6 +278,7 @@ class DeadLetterRepository {
                         "attributes",
                         bytes(rows, row -> PackedAttributes.pack(row.message().attributes())))
                 .param("body", bytes(rows, row -> row.message().body()))
+                .param("attempts", bytes(rows, row -> row.attempts().packed()))
                 .param("now", now)
                 .update();
     }

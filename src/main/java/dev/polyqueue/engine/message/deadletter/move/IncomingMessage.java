@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.deadletter.move;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.queue.Queue;
@@ -11,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentAt epoch milliseconds from which its retention period counts
  * @param source the name of the queue that it was dead-lettered from; null if it is redriven
+ * @param attempts those that made it a dead letter; none if it is redriven
  */
 record IncomingMessage(
         Queue queue,
         NewMessage message,
         long id,
         long sentAt,
-        @Nullable String source) {
+        @Nullable String source,
+        Attempts attempts) {
 
     /** The message group; only for a FIFO queue. */
     MessageGroupKey messageGroup() {

@@ -1,0 +1,61 @@
+import { tags, when } from './elements.js';
+import { count, period } from './format.js';
+
+const { div, h2, li, ol, p, section, small } = tags;
+
+const between = (from, to) => period(Math.round((Date.parse(to) - Date.parse(from)) / 1000), 2);
+
+const moment = (time) =>
+  when(time, new Date(time).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'medium' }));
+
+/**
+ * What is known about the end of an attempt, one line for each fact.
+ *
+ * @param {Schemas['AttemptView']} attempt
+ */
+function facts({ received, until, end, changed, lateDelete, lateExtension, error }) {
+  const ends = {
+    released: () => `Released after ${between(received, changed)}`,
+    timeoutChanged: () => `Timeout changed to ${between(changed, until)} after ${between(received, changed)}`,
+    undelivered: () => 'Released by the server, because the response was cut off',
+    releasedInConsole: () => `Released in the console after ${between(received, changed)}`,
+  };
+  return [
+    end ? ends[end]?.() : until && !error && `Timeout of ${between(received, until)}`,
+    lateExtension && `Late extension after ${between(received, lateExtension)}`,
+    lateDelete && `Late delete after ${between(received, lateDelete)}`,
+    error && `Error: ${error}`,
+  ].filter(Boolean);
+}
+
+/**
+ * A message's stored attempts. The server keeps the first and the latest few, so the numbers can have gaps.
+ *
+ * @param {Schemas['AttemptView'][]} attempts
+ */
+export function attemptList(attempts) {
+  return section(
+    h2('Attempts'),
+    ol(
+      { class: 'history attempts' },
+      attempts.flatMap((attempt, i) => {
+        const { number, received, consumer, end, deadLettered } = attempt;
+        const before = attempts[i - 1];
+        const missing = before && !before.deadLettered ? number - before.number - 1 : 0;
+        return [
+          missing > 0 && li(small(`${count(missing)} more ${missing === 1 ? 'attempt' : 'attempts'}, not kept`)),
+          li(
+            moment(received),
+            div(
+              end === 'pushFailed'
+                ? `Push ${count(number)} from ${consumer} failed`
+                : `Receive ${count(number)}${consumer ? ` by ${consumer}` : ''}`,
+              facts(attempt).map((fact) => p({ class: 'note', dir: 'auto' }, fact)),
+            ),
+          ),
+          deadLettered && li(moment(deadLettered), div('Moved to the dead-letter queue')),
+        ];
+      }),
+    ),
+  );
+}
