@@ -295,6 +295,15 @@ final class CloudSample {
         }
     }
 
+    static class AwsBesideAnApplication extends OwnAwsKeys {
+
+        @Test
+        void isRefused() {
+            assertThatThrownBy(OwnAwsKeys::purge)
+                    .hasMessageContainingAll("blocked a request to " + SQS, "add @DirtiesContext");
+        }
+    }
+
     @PolyqueueTest(systemProperties = false)
     static class AwsWithoutSystemProperties extends AwsWithPolyqueue {}
 

@@ -106,10 +106,11 @@ class CloudsIT {
                 "-Dalibabacloud.accessKeyIdSecret=secret",
                 "-Dalibabacloud.sessionToken=token");
 
-        Run run = start(options, "Refused", "DefaultCredentials", "InSpring").finish();
+        Run run = start(options, "Refused", "DefaultCredentials", "InSpring", "AwsBesideAnApplication")
+                .finish();
 
         developer.deleteAccount();
-        assertThat(run.output()).contains("passed: 11");
+        assertThat(run.output()).contains("passed: 12");
         assertThat(requestedHosts).isEqualTo(hosts("allow"));
     }
 

@@ -120,6 +120,7 @@ final class ExtensionSamples {
         System.out.println("keys afterwards: " + System.getProperty("aws.accessKeyId") + " "
                 + System.getProperty("aws.bearerTokenBedrock"));
         run(SharedByInvocations.class, OwnInInvocations.class, SlowConsumer.class);
+        run(Unrelated.class);
         run(FirstInContext.class, SecondInContext.class);
         run(TriggeredForTheClass.class);
         run(TriggeredForATest.class);
@@ -128,7 +129,8 @@ final class ExtensionSamples {
         run(OwnLambdaEndpoint.class);
         run(InitializedEarly.class);
         run(WithCachedContext.class);
-        run(Unrelated.class);
+        run(BesideCachedContext.class);
+        run(OwnKeysBesideCachedContext.class);
         for (Polyqueue account : finished) {
             try {
                 System.out.println("left: " + account.queueUrl("orders"));
@@ -409,8 +411,11 @@ final class ExtensionSamples {
     @SpringJUnitConfig(OwnCredentials.class)
     static class WithCachedContext {
 
+        static volatile String accessKey;
+
         @RepeatedTest(2)
         void hasTheProperties(Polyqueue polyqueue, RepetitionInfo repetition) {
+            accessKey = polyqueue.accessKeyId();
             assertThat(System.getProperty("aws.accessKeyId")).isEqualTo(polyqueue.accessKeyId());
             if (repetition.getCurrentRepetition() == 1) {
                 System.setProperty("aws.accessKeyId", "original"); // the second run must not get this key
@@ -418,6 +423,38 @@ final class ExtensionSamples {
         }
     }
 
+    static class BesideCachedContext {
+
+        @RepeatedTest(2)
+        void keepsOnlyTheApplicationsKeys() {
+            assertThat(System.getProperty("aws.accessKeyId")).isEqualTo(WithCachedContext.accessKey);
+            assertThat(System.getProperty("alibabacloud.accessKeyId")).isEqualTo(WithCachedContext.accessKey);
+            assertThat(System.getProperty("aws.bearerTokenBedrock")).isEqualTo("polyqueue");
+            assertThat(System.getProperty("aws.endpointUrlSqs")).isNull();
+            assertThat(System.getProperty("aws.region")).isEqualTo("eu-north-1");
+            System.clearProperty("aws.accessKeyId"); // the second run must not fall back to the environment's
+        }
+
+        @Test
+        void needsRealKeys() {
+            throw new IllegalStateException("InvalidAccessKeyId");
+        }
+    }
+
+    static class OwnKeysBesideCachedContext {
+
+        @BeforeAll
+        static void chooseKeys() {
+            System.setProperty("aws.accessKeyId", "minio");
+        }
+
+        @Test
+        void areKept() {
+            assertThat(System.getProperty("aws.accessKeyId")).isEqualTo("minio");
+        }
+    }
+
+    /** Runs when all earlier contexts have been closed. */
     static class Unrelated {
 
         @RegisterExtension

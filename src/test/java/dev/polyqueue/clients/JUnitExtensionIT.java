@@ -173,9 +173,19 @@ class JUnitExtensionIT {
     }
 
     @Test
-    void otherClassesHaveTheirOwnPropertiesWhileASpringContextIsCached() {
-        assertPassed("WithCachedContext", 2);
+    void otherClassesHaveTheirOwnPropertiesOnceNoApplicationCanRun() {
         assertPassed("Unrelated", 1);
+    }
+
+    @Test
+    void theDummyKeysStayWhileASpringContextIsCached() {
+        assertPassed("WithCachedContext", 2);
+        assertThat(lines("passed: BesideCachedContext.")).as(output).hasSize(2);
+        assertPassed("OwnKeysBesideCachedContext", 1);
+        assertThat(lines("Polyqueue: ").stream().filter(line -> line.contains("failed with dummy")))
+                .singleElement()
+                .asString()
+                .contains("needsRealKeys", "add @DirtiesContext");
     }
 
     @Test

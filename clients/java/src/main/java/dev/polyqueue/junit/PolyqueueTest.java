@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * <p>The OCI and MNS SDKs do not read an endpoint from system properties. In Spring, their client beans are replaced.
  * Elsewhere, configure those clients with {@link Polyqueue#endpoint}. Requests to the real SQS, SNS, Lambda, OCI Queue
  * and MNS services are blocked until the JVM exits, unless an Alibaba SDK is configured with its own proxy. Tests
- * without this annotation can still call AWS.
+ * without this annotation can still call AWS, unless a Spring or Quarkus application with it may still be running.
  *
  * <p>The tests use the first of these that is available: the running server at {@code POLYQUEUE_URL}, the image
  * {@code POLYQUEUE_IMAGE}, the jar {@code POLYQUEUE_JAR}, or the jar that matches this library's release. System

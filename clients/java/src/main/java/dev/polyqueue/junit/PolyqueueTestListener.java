@@ -104,8 +104,8 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier node) {
         UniqueId id = node.getUniqueIdObject();
-        if (guarded.contains(id) || isUnrelated(id, guarded)) {
-            QueueHosts.testStarted(id, guarded.contains(id));
+        if (guarded.contains(id)) {
+            QueueHosts.testStarted(id, true);
         }
         TestClass testClass = redirected.get(id);
         if (testClass != null) {
@@ -113,6 +113,9 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             prepareAccount(testClass);
         } else if (isUnrelated(id, redirected.keySet())) {
             SdkSystemProperties.testStarted(id, false);
+        }
+        if (isUnrelated(id, guarded)) {
+            QueueHosts.testStarted(id, false);
         }
     }
 
@@ -204,6 +207,10 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     public void executionFinished(TestIdentifier node, TestExecutionResult result) {
         UniqueId id = node.getUniqueIdObject();
         TestClass testClass = redirected.get(id);
+        if (result.getStatus() == TestExecutionResult.Status.FAILED && SdkSystemProperties.isKeepingKeys()) {
+            System.err.println("Polyqueue: " + node.getDisplayName() + " failed with dummy AWS and Alibaba keys. "
+                    + SdkSystemProperties.KEPT_FOR_APPLICATION);
+        }
         try {
             if (testClass != null) {
                 cleanUp(testClass);

@@ -60,7 +60,10 @@ final class QueueHosts {
         }
     }
 
-    /** Tests that do not use Polyqueue get the user's keys back, and so may call AWS while no others are running. */
+    /**
+     * Tests that do not use Polyqueue may call AWS while no others are running, if they get the user's keys back. So
+     * {@link SdkSystemProperties} must know of the test first.
+     */
     static synchronized void testStarted(Object test, boolean usesPolyqueue) {
         running.add(test, usesPolyqueue);
         updateAws();
@@ -73,7 +76,7 @@ final class QueueHosts {
 
     private static void updateAws() {
         if (running.areAllUnrelated() && Boolean.getBoolean(REFUSING)) {
-            System.setProperty(ALLOWING_AWS, "true");
+            System.setProperty(ALLOWING_AWS, String.valueOf(!SdkSystemProperties.isKeepingKeys()));
         } else {
             System.clearProperty(ALLOWING_AWS);
         }
@@ -91,9 +94,14 @@ final class QueueHosts {
         if (host == null || !Boolean.getBoolean(REFUSING)) {
             return Optional.empty();
         }
-        String refused = "@PolyqueueTest blocked a request to " + host + ". Configure the application's ";
+        String blocked = "@PolyqueueTest blocked a request to " + host + ". ";
+        String refused = blocked + "Configure the application's ";
         if (AWS.matcher(host).find() && !Boolean.getBoolean(ALLOWING_AWS)) {
-            return Optional.of(refused + "AWS clients with polyqueue.endpoint() and the test's queue URLs");
+            boolean isUnrelatedTest = System.getProperty(ALLOWING_AWS) != null;
+            return Optional.of(
+                    isUnrelatedTest
+                            ? blocked + SdkSystemProperties.KEPT_FOR_APPLICATION
+                            : refused + "AWS clients with polyqueue.endpoint() and the test's queue URLs");
         }
         if (OCI.matcher(host).find()) {
             return Optional.of(refused + "OCI Queue clients with polyqueue.endpoint() and polyqueue.ociConfigFile()");

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Several accounts can exist at once, because an application keeps its account while other tests run. The properties
  * describe the most recently selected account that still exists. While only unrelated tests are running, the user's own
- * values are restored. At any other time without an account, dummy values stay until the JVM exits.
+ * values are restored, except for the keys while an account exists: its application may still be running, and reads
+ * them for each request. At any other time without an account, dummy values stay until the JVM exits.
  */
 final class SdkSystemProperties {
+
+    /** Explains why a test that does not use Polyqueue lacks the user's keys. */
+    static final String KEPT_FOR_APPLICATION = "The application of an earlier @PolyqueueTest may still be running."
+            + " To use your own keys, add @DirtiesContext to that test's class, or run this class separately";
 
     private static final List<String> ENDPOINTS =
             List.of("aws.endpointUrlSqs", "aws.endpointUrlSns", "aws.endpointUrlSts");
@@ -61,10 +67,15 @@ final class SdkSystemProperties {
     }
 
     private static Map<String, @Nullable String> values(String endpoint, String accessKey, String secret) {
-        Map<String, @Nullable String> values = new HashMap<>();
+        Map<String, @Nullable String> values = keys(accessKey, secret);
         ENDPOINTS.forEach(name -> values.put(name, endpoint));
         values.put(LAMBDA_ENDPOINT, endpoint);
         values.put("aws.ignoreConfiguredEndpointUrls", "false");
+        return values;
+    }
+
+    private static Map<String, @Nullable String> keys(String accessKey, String secret) {
+        Map<String, @Nullable String> values = new HashMap<>();
         values.put("aws.accessKeyId", accessKey);
         values.put("aws.secretAccessKey", secret);
         values.put("aws.secretKey", secret); // for version 1 of the SDK
@@ -104,17 +115,33 @@ final class SdkSystemProperties {
         }
     }
 
+    /** Whether only unrelated tests are running, and they do not get the user's keys. */
+    static synchronized boolean isKeepingKeys() {
+        return running.areAllUnrelated() && latestAccount().isPresent();
+    }
+
+    private static Optional<Polyqueue> latestAccount() {
+        return selected.stream()
+                .flatMap(each -> each.owner instanceof Polyqueue account ? Stream.of(account) : Stream.empty())
+                .findFirst();
+    }
+
     private static void update() {
+        boolean isUnrelated = running.areAllUnrelated();
         Map<String, @Nullable String> values = new HashMap<>();
-        if (!running.areAllUnrelated()) {
+        if (isUnrelated) {
+            latestAccount().ifPresent(account -> values.putAll(keys(account.accessKeyId(), account.secretAccessKey())));
+        } else {
             values.putAll(selected.isEmpty() ? fallback : selected.element().values);
         }
         if (userHasLambdaEndpoint()) {
             values.remove(LAMBDA_ENDPOINT);
         }
         values.forEach((name, value) -> {
-            replaced.put(name, new Replacement(original(name), value));
-            set(name, value);
+            if (!isUnrelated || !wasSetByTest(name)) {
+                replaced.put(name, new Replacement(original(name), value));
+                set(name, value);
+            }
         });
         for (String name : Set.copyOf(replaced.keySet())) {
             if (!values.containsKey(name)) {
@@ -122,6 +149,13 @@ final class SdkSystemProperties {
                 replaced.remove(name);
             }
         }
+    }
+
+    /** An unrelated test may choose keys for another emulator. Clearing them would expose the environment's. */
+    private static boolean wasSetByTest(String name) {
+        String current = System.getProperty(name);
+        Replacement replacement = replaced.get(name);
+        return current != null && replacement != null && !current.equals(replacement.value);
     }
 
     private static boolean userHasLambdaEndpoint() {

@@ -3,6 +3,7 @@ package com.example.billing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Order;
@@ -13,9 +14,10 @@ import org.junit.jupiter.api.Test;
 class PlainTest {
 
     @Test
-    void seesItsOwnProperties() {
+    void seesItsOwnPropertiesButTheApplicationsKeys() {
         assertNull(System.getProperty("aws.endpointUrlSqs"));
-        assertNull(System.getProperty("aws.accessKeyId"));
+        String orders = System.getProperty(WithoutAnnotationTest.ORDERS_URL);
+        assertTrue(orders.contains("/" + System.getProperty("aws.accessKeyId") + "/"), orders);
         assertNull(System.getProperty("quarkus.sqs.endpoint-override"));
     }
 
