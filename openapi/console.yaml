@@ -3465,6 +3465,10 @@ components:
           type: string
           format: date-time
           description: When the message becomes visible
+        visibilityTimeout:
+          type: integer
+          format: int64
+          description: The new timeout in seconds; only in `extended`
         receiveCount:
           type: integer
           format: int32

@@ -90,7 +90,14 @@ paths:
           default: 3s
       - name: allowPending
         in: query
-        description: "Lets `exactly` pass even if messages are unfinished. A message is unfinished if it was received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass if no client in the account has polled for messages by the end of `wait`, as when you test a producer, or if a template's function that could cause the event has not run"
+        description: "Lets `exactly` pass even if messages are unfinished. A message is unfinished if it was received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass if no client in the account has polled for messages by the end of `wait`, as when you test a producer, or if a function that could cause the event has not run"
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - name: allowNearMiss
+        in: query
+        description: "Lets `exactly=0` pass even if a message only just misses the criteria: it has a similar name, such as `order_id` for `orderId`, a value of another type, or one that differs only in case or separators"
         required: false
         schema:
           type: boolean
@@ -1368,6 +1375,10 @@ components:
           type: string
           format: date-time
           description: When the message becomes visible
+        visibilityTimeout:
+          type: integer
+          format: int64
+          description: The new timeout in seconds; only in `extended`
         receiveCount:
           type: integer
           format: int32

@@ -106,21 +106,21 @@ export interface Polyqueue {
    *
    * @example await polyqueue.expect('invoices', 'sent', { fields: { orderId: '42' }, exactly: 1 })
    */
-  expect(source: Source, type?: EventType, options?: EventCriteria & Count): Promise<QueueEvent[]>;
-  expect(source: Source, options: EventCriteria & Count): Promise<QueueEvent[]>;
+  expect(source: Source, type?: EventType, options?: EventCriteria & Count & NearMiss): Promise<QueueEvent[]>;
+  expect(source: Source, options: EventCriteria & Count & NearMiss): Promise<QueueEvent[]>;
 
   /**
    * Waits for the application to finish processing its messages, then checks that no event matches. The default type is
    * the same as for `expect`. Unless you set `allowPending`, the check also fails if messages are still unfinished
-   * after `settle`, if no consumer polls the account in time, or if a template's function that could cause the event
-   * has not run.
+   * after `settle`, if no consumer polls the account in time, or if a function that could cause the event has not run.
+   * Unless you set `allowNearMiss`, it fails if a message only just misses the criteria.
    */
   expectNone(
     source: Source,
     type?: EventType,
-    options?: EventCriteria & Pick<Count, 'settle' | 'allowPending'>,
+    options?: EventCriteria & Pick<Count, 'settle' | 'allowPending'> & NearMiss,
   ): Promise<void>;
-  expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle' | 'allowPending'>): Promise<void>;
+  expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle' | 'allowPending'> & NearMiss): Promise<void>;
 
   /** Returns the matching events so far, oldest first. */
   events(source?: Source, type?: EventType, options?: EventCriteria): Promise<QueueEvent[]>;
@@ -151,9 +151,9 @@ export interface Polyqueue {
    * the server cannot reach this process, for example from a container or another machine.
    *
    * Instead of a queue, you can name a template's function. The handler then gets that function's SQS and SNS events
-   * with the template's settings, so `concurrency` is the only option. `process.env` has the function's variables while
-   * the handler is loaded and while it runs, so different functions take turns. A handler that outlasts the function's
-   * `Timeout` is not cut off, but causes a warning.
+   * with the template's settings, so `concurrency` and `allowLateCalls` are the only options. `process.env` has the
+   * function's variables while the handler is loaded and while it runs, so different functions take turns. A handler
+   * that outlasts the function's `Timeout` is not cut off, but causes a warning.
    *
    * The handler is a name such as 'src/billing.handler' (relative to the working directory), a loader, or a function.
    * With a name or a loader, it gets its own copy of the project's modules, as on AWS, and shares installed libraries.
@@ -165,7 +165,8 @@ export interface Polyqueue {
    *
    * The handler can return a promise, or take a callback as its third parameter. As on AWS, any other return value is
    * ignored. Any error it throws or rejects with fails the batch rather than the test, and appears as the `reason` in
-   * 'invokeFailed' events.
+   * 'invokeFailed' events. But if it calls Polyqueue after its promise has settled, which AWS would not let it do, the
+   * test fails: `reset` and `close` throw CheckFailed once they have cleaned up.
    *
    * @example await polyqueue.trigger('orders', handler, { batchSize: 5 })
    */
@@ -289,6 +290,14 @@ export interface Count extends Wait {
   allowPending?: boolean;
 }
 
+export interface NearMiss {
+  /**
+   * Lets a check for none pass even if a message only just misses the criteria: it has a similar name, such as order_id
+   * for orderId, a value of another type, or one that differs only in case or separators.
+   */
+  allowNearMiss?: boolean;
+}
+
 /**
  * Unless you set `raw`, body criteria also match inside Base64 and inside envelopes such as the one SNS adds. JSON that
  * was serialized twice does not match.
@@ -340,7 +349,10 @@ export interface QueueEvent {
   /** The body with Base64 and envelopes removed. */
   decodedBody?: string;
   attributes?: Record<string, string>;
+  /** When the message becomes visible, in ISO 8601. */
   visibleAt?: string;
+  /** The new timeout of an 'extended' event, in seconds. */
+  visibilityTimeout?: number;
   receiveCount?: number;
   /** The address of the client that received the message. */
   client?: string;
@@ -441,6 +453,8 @@ export interface TriggerOptions {
    * module variables.
    */
   concurrency?: number;
+  /** Only warns if the handler calls Polyqueue after its promise has settled, instead of failing the test. */
+  allowLateCalls?: boolean;
 }
 
 export type Handler<Event = SqsEvent, Context = LambdaContext> = (

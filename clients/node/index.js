@@ -75,9 +75,8 @@ function usePolyqueue(options) {
       } finally {
         if (last) {
           triggers.setInTest(false);
-          const warnings = await polyqueue.warnings();
+          for (const warning of await polyqueue.warnings()) console.warn(`Polyqueue warning in "${name}": ${warning}`);
           await polyqueue.reset();
-          for (const warning of warnings) console.warn(`Polyqueue warning in "${name}": ${warning}`);
         }
       }
     },

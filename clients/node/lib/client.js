@@ -47,7 +47,14 @@ const FAULT = [
   'seed',
   'expiresIn',
 ];
-const TRIGGER = ['batchSize', 'batchingWindowSeconds', 'reportBatchItemFailures', 'filters', 'concurrency'];
+const TRIGGER = [
+  'batchSize',
+  'batchingWindowSeconds',
+  'reportBatchItemFailures',
+  'filters',
+  'concurrency',
+  'allowLateCalls',
+];
 /** The options that narrow a check or a fault. Silently dropping one would match more than was meant. */
 const SELECTING = [...EVENT, ...REQUEST, 'endpoint', 'atLeast', 'exactly', 'hits'];
 const DURATIONS = ['wait', 'settle', 'delay', 'expiresIn', 'processingTime', 'resetTimeout', 'by'];
@@ -177,13 +184,14 @@ class Polyqueue {
   async expect(source, ...rest) {
     if (source === undefined) throw new TypeError('The queue is undefined');
     const [type = source?.endpoint ? 'pushed' : source?.topic ? 'published' : 'sent', options] = textAndOptions(rest);
-    const query = eventQuery(source, type, checked(options, [...EVENT, ...COUNT]));
+    const query = eventQuery(source, type, checked(options, [...EVENT, ...COUNT, 'allowNearMiss']));
     return (await this.#call('GET', 'events', this.#counted(query))).events;
   }
 
   async expectNone(source, ...rest) {
     const [type, options] = textAndOptions(rest);
-    await this.expect(source, type, { ...checked(options, [...EVENT, 'settle', 'allowPending']), exactly: 0 });
+    const criteria = checked(options, [...EVENT, 'settle', 'allowPending', 'allowNearMiss']);
+    await this.expect(source, type, { ...criteria, exactly: 0 });
   }
 
   async events(source, ...rest) {
@@ -217,17 +225,19 @@ class Polyqueue {
       reportBatchItemFailures,
       filters = [],
       concurrency = 1,
+      allowLateCalls,
     } = checked(options, TRIGGER);
     if (!['function', 'string'].includes(typeof handler) && typeof handler?.load !== 'function')
       throw new TypeError(`The handler must be a function, its name or { load }, not ${kindOf(handler)}`);
     if (!Array.isArray(filters)) throw new TypeError('The filters option must be an array of patterns');
-    return await triggersOf.get(this).attach(queue, handler, {
+    const members = {
       BatchSize: batchSize,
       MaximumBatchingWindowInSeconds: batchingWindowSeconds,
       FunctionResponseTypes: reportBatchItemFailures ? ['ReportBatchItemFailures'] : undefined,
       FilterCriteria: filters.length > 0 ? { Filters: filters.map((Pattern) => ({ Pattern })) } : undefined,
       concurrency,
-    });
+    };
+    return await triggersOf.get(this).attach(queue, handler, members, allowLateCalls);
   }
 
   async inject(...args) {
@@ -273,6 +283,7 @@ class Polyqueue {
     await triggersOf.get(this).beforeReset();
     const { inFlight } = await this.#call('POST', 'reset', { wait: this.#resetTimeout });
     await triggersOf.get(this).afterReset();
+    this.#verifyHandlers();
     return inFlight;
   }
 
@@ -291,6 +302,13 @@ class Polyqueue {
     if (this.account === 'default') this.#resetSync();
     else this.#callSync('DELETE', `accounts/${this.account}`);
     this.#closed = true;
+    this.#verifyHandlers();
+  }
+
+  /** Comes last when a test ends, because a handler's work may go on during the cleanup. */
+  #verifyHandlers() {
+    const failures = triggersOf.get(this).takeFailures();
+    if (failures) throw new CheckFailed(failures);
   }
 
   #resetSync() {

@@ -29,17 +29,22 @@ class LambdaFunction {
   #server;
   #listed;
   #warn;
+  #onLateCall;
   #handler;
   #running = 0;
 
   /** The first argument is the server's description of the trigger. `server` is that server's host and port. */
-  constructor({ functionName, functionArn, timeoutSeconds }, { owner, variables, server, warn, listed = [] }) {
+  constructor(
+    { functionName, functionArn, timeoutSeconds },
+    { owner, variables, server, warn, onLateCall, listed = [] },
+  ) {
     this.#turn = { owner, name: functionName, variables };
     this.#arn = functionArn;
     this.#timeout = timeoutSeconds ?? TIMEOUT_SECONDS;
     this.#server = server;
     this.#listed = listed;
     this.#warn = (text) => warn(`The function ${functionName} ${text}`);
+    this.#onLateCall = onLateCall;
   }
 
   /** Takes a function, its name, or a loader. */
@@ -100,9 +105,9 @@ class LambdaFunction {
     // Without a promise, Lambda waits for the event loop to empty. And a later invocation thaws what was frozen
     const onRequest = (host) => {
       if (host === this.#server && isAsync && this.#running === 0)
-        this.#warn(
-          'called Polyqueue after its handler had returned. AWS would freeze that work.' +
-            ' Await every promise, and note that forEach does not',
+        this.#onLateCall(
+          `The function ${this.#turn.name} called Polyqueue after its handler had returned.` +
+            ' AWS would freeze that work. Await every promise, and note that forEach does not',
         );
     };
     return new Promise((resolve, reject) => {

@@ -14,6 +14,8 @@ class Triggers {
   #listed;
   #live = new Set();
   #warnings = new Set();
+  #failures = new Set();
+  #closed = false;
   /** Stays true for createAccount, which knows no tests. */
   #inTest = true;
 
@@ -33,13 +35,20 @@ class Triggers {
     return [...this.#warnings];
   }
 
+  /** Returns why the test must fail because of a handler, or an empty string. Each failure is returned once. */
+  takeFailures() {
+    const text = [...this.#failures].join('\n');
+    this.#failures.clear();
+    return text;
+  }
+
   /** Between tests, listeners let the process exit, because that is how a file ends under node:test. */
   setInTest(inTest) {
     this.#inTest = inTest;
     for (const { listener } of this.#live) listener.keepProcessAlive(inTest);
   }
 
-  async attach(queue, handler, members) {
+  async attach(queue, handler, members, allowLateCalls) {
     // The first event can arrive before the handler is loaded
     const listener = new Listener(async (event) => await (await loaded).invoke(event));
     const url = listener.listen();
@@ -54,6 +63,7 @@ class Triggers {
         listed: this.#listed,
         server: this.#server,
         warn: (warning) => this.#warn(trigger, warning),
+        onLateCall: (text) => (allowLateCalls || this.#closed ? this.#warn(trigger, text) : this.#fail(trigger, text)),
       }).load(handler),
     );
     try {
@@ -71,6 +81,14 @@ class Triggers {
     if (this.#live.has(trigger)) this.#warnings.add(warning);
     else if (!trigger.warned.has(warning)) process.stderr.write(`Polyqueue warning: ${warning}\n`);
     trigger.warned.add(warning);
+  }
+
+  /** Work that outlasts its test fails a later one, unless it has failed its own. */
+  #fail(trigger, cause) {
+    const failure = `${cause}. If that is intended, set the trigger's allowLateCalls option`;
+    if (this.#live.has(trigger)) this.#failures.add(failure);
+    else if (!trigger.warned.has(cause)) this.#failures.add(`${failure}. An earlier test may have attached it`);
+    trigger.warned.add(cause);
   }
 
   async #stop(trigger) {
@@ -103,6 +121,7 @@ class Triggers {
   closeListeners() {
     for (const { listener } of this.#live) listener.close();
     this.#live.clear();
+    this.#closed = true;
     turns.end(this);
   }
 }

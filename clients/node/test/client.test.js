@@ -54,13 +54,15 @@ test('a list of several megabytes is read', async (t) => {
   );
 });
 
-test('a check for none warns of a near miss', async (t) => {
+test('a check for none fails beside a near miss, unless that is allowed', async (t) => {
   const { account, send } = setUp(t);
+  const options = { fields: { orderId: 7 }, allowPending: true };
   await send('{"order_id": 7}');
 
-  await account.expectNone('orders', { fields: { orderId: 7 }, allowPending: true });
+  await assert.rejects(account.expectNone('orders', options), /but it has body\.order_id.*allowNearMiss/s);
+  await account.expectNone('orders', { ...options, allowNearMiss: true });
 
-  assert.match((await account.warnings()).join(), /but it has body\.order_id/);
+  assert.deepEqual(await account.warnings(), []);
 });
 
 test('an exact check fails on unfinished work, unless that is allowed', async (t) => {

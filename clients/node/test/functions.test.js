@@ -163,10 +163,8 @@ for (const [how, handler] of [
 }
 
 const RESULT = { batchItemFailures: [] };
-const LATE = /^The function Second called Polyqueue after its handler had returned.*$/;
 const PLAIN = /^The function Second returned batchItemFailures in a plain object.*$/;
 for (const [what, createHandler, warning] of [
-  ['does not await its work', (work) => async (event) => event.Records.forEach(work), LATE],
   ['awaits its work', (work) => (event) => Promise.all(event.Records.map(work)).then(() => RESULT), /^$/],
   ['calls back before its work ends', (work) => (event, context, done) => void work(done(null, RESULT)), /^$/],
   ['returns its failures in a plain object', (work) => () => work() && RESULT, PLAIN],
@@ -187,18 +185,66 @@ for (const [what, createHandler, warning] of [
   });
 }
 
-test('work that outlasts its test is reported too', async (t) => {
-  const { account, send } = setUp(t);
-  const testEnded = latch();
-  let work;
-  await account.trigger('Second', async () => void (work = testEnded.opened.then(() => send('OutB'))));
+const LATE = 'The function Second called Polyqueue after its handler had returned';
+
+/** Runs a handler that leaves its work behind. Resolves to a function that lets the work send twice, one at a time. */
+async function leaveWorkBehind({ account, send }, options) {
+  const steps = [latch(), latch()];
+  let sends;
+  await account.trigger(
+    'Second',
+    async () => void (sends = steps.map(({ opened }) => opened.then(() => send('OutB')))),
+    options,
+  );
   await send('B');
   await account.expect('B', 'deleted');
-  await account.reset();
+  return () => steps.shift().open() ?? sends.shift();
+}
+
+test('a late call fails its test once', async (t) => {
+  const context = setUp(t);
+  const callLate = await leaveWorkBehind(context);
+
+  await callLate();
+
+  await assert.rejects(context.account.reset(), { name: 'CheckFailed', message: new RegExp(`^${LATE}.*option$`) });
+  assert.deepEqual(await context.account.events(), []);
+  await callLate();
+  await context.account.reset();
+});
+
+test('a late call is only a warning if it is allowed', async (t) => {
+  const context = setUp(t);
+  const callLate = await leaveWorkBehind(context, { allowLateCalls: true });
+
+  await callLate();
+
+  assert.match((await context.account.warnings()).join('\n'), new RegExp(`^${LATE}.*$`));
+  await context.account.reset();
+});
+
+test('a call that comes after its test fails the next cleanup', async (t) => {
+  const context = setUp(t);
+  const callLate = await leaveWorkBehind(context);
+  await context.account.reset();
+
+  await callLate();
+
+  assert.throws(() => context.account.close(), new RegExp(`${LATE}.*An earlier test`));
+});
+
+test('a call that comes after its account is printed', async (t) => {
+  const { account, send } = setUp(t);
+  const closed = latch();
+  let work;
+  await account.trigger('Second', async () => void (work = closed.opened.then(() => fetch(account.endpoint))));
+  await send('B');
+  await account.expect('B', 'deleted');
+  account.close();
   const written = t.mock.method(process.stderr, 'write', () => true).mock;
 
-  testEnded.open();
+  closed.open();
   await work;
 
-  assert.match(written.calls[0].arguments[0], /^Polyqueue warning: The function Second called Polyqueue after/);
+  assert.match(written.calls[0].arguments[0], new RegExp(`^Polyqueue warning: ${LATE}`));
 });

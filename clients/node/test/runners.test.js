@@ -11,7 +11,7 @@ const RUNNERS = {
     files: {
       'a.test.js': `require('./scenario.cjs')(require('polyqueue-test').${USE}, { test, beforeAll, afterEach, afterAll });`,
     },
-    summary: /Tests: +4 failed, 7 passed/,
+    summary: /Tests: +5 failed, 7 passed/,
   },
   Vitest: {
     args: [VITEST, 'run', '--testTimeout=200'],
@@ -21,7 +21,7 @@ const RUNNERS = {
         import { usePolyqueue } from 'polyqueue-test';
         require('./scenario.cjs')(${USE}, { test, beforeAll, afterEach, afterAll });`,
     },
-    summary: /Tests +4 failed \| 7 passed/,
+    summary: /Tests +5 failed \| 7 passed/,
   },
   'node:test': {
     args: ['--test', '--test-reporter=spec', 'a.test.mjs'],
@@ -32,7 +32,7 @@ const RUNNERS = {
         import scenario from './scenario.cjs';
         scenario(${USE}, { test, beforeAll: before, afterEach, afterAll: after });`,
     },
-    summary: /pass 7\n. fail 4\n/,
+    summary: /pass 7\n. fail 5\n/,
   },
 };
 
@@ -47,7 +47,14 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
         LONGER_THAN_THE_TIMEOUT: '500ms',
       });
 
-      for (const expected of [summary, /telltale/, /fault.*PurgeQueue/i, /Expected.*expired/, /Expected.*purged/]) {
+      const failures = [
+        /telltale/,
+        /fault.*PurgeQueue/i,
+        /set the.*allowLateCalls/,
+        /Expected.*expired/,
+        /Expected.*purged/,
+      ];
+      for (const expected of [summary, ...failures]) {
         assert.match(output, expected, `${expected} is missing in:\n${output}`);
       }
       assert.deepEqual(

@@ -266,6 +266,7 @@ class Polyqueue:
         wait: Duration | None = None,
         settle: Duration | None = None,
         allow_pending: bool = False,
+        allow_near_miss: bool = False,
     ) -> list[Json]:
         """Waits for matching events and returns them, oldest first.
 
@@ -304,6 +305,7 @@ class Polyqueue:
                 if it was received but not deleted, is waiting to be pushed, or is visible or delayed in a queue that
                 has been polled or has a trigger.
             allow_pending: lets ``exactly`` pass even if messages are still unfinished after ``settle``.
+            allow_near_miss: for ``exactly=0``, as in :meth:`expect_none`.
 
         Returns:
             A dictionary for each event, with keys such as ``number``, ``type``, ``time``, ``messageId`` and ``body``.
@@ -330,7 +332,8 @@ class Polyqueue:
             message_group=message_group,
             after=after,
         )
-        return self._list("events", criteria | self._count(at_least, exactly, wait, settle, allow_pending))
+        count = self._count(at_least, exactly, wait, settle, allow_pending)
+        return self._list("events", criteria | count | {"allowNearMiss": allow_near_miss or None})
 
     def expect_none(
         self,
@@ -352,6 +355,7 @@ class Polyqueue:
         wait: Duration | None = None,
         settle: Duration | None = None,
         allow_pending: bool = False,
+        allow_near_miss: bool = False,
     ) -> None:
         """Waits for the application to finish processing its messages, then checks that no event matches.
 
@@ -363,11 +367,13 @@ class Polyqueue:
             wait: how long to wait for a consumer to start polling. Defaults to ``POLYQUEUE_TIMEOUT``, or 10 seconds.
             settle: how long to wait for unfinished messages. Defaults to 3 seconds.
             allow_pending: lets the check pass even if messages are unfinished, nothing polls, as in a producer test,
-                or a template's function has not run.
+                or a function has not run.
+            allow_near_miss: lets the check pass even if a message only just misses the criteria: it has a similar name,
+                such as order_id for orderId, a value of another type, or one that differs only in case or separators.
 
         Raises:
-            CheckFailed: if an event matches, messages are still unfinished after ``settle``, no consumer polls the
-                account in time, or a template's function that could cause the event has not run.
+            CheckFailed: if an event matches or nearly matches, messages are still unfinished after ``settle``, no
+                consumer polls the account in time, or a function that could cause the event has not run.
             TypeError: if ``queue``, ``topic``, ``endpoint`` and ``type`` are all None, or a body is not a string.
             ValueError: if the server rejects an argument, such as an unknown event type.
         """
@@ -390,6 +396,7 @@ class Polyqueue:
             wait=wait,
             settle=settle,
             allow_pending=allow_pending,
+            allow_near_miss=allow_near_miss,
         )
 
     def events(

@@ -56,13 +56,14 @@ def test_a_list_of_several_megabytes_is_read(account, orders):
     assert [event["body"] for event in account.events("orders", "sent")] == bodies
 
 
-def test_a_check_for_none_warns_of_a_near_miss(account, orders):
+def test_a_check_for_none_fails_beside_a_near_miss_unless_that_is_allowed(account, orders):
     orders.send_message(MessageBody='{"order_id": 7}')
 
-    account.expect_none("orders", fields={"orderId": 7}, allow_pending=True)
+    with pytest.raises(CheckFailed, match=r"(?s)but it has body\.order_id.*allow_near_miss"):
+        account.expect_none("orders", fields={"orderId": 7}, allow_pending=True)
+    account.expect_none("orders", fields={"orderId": 7}, allow_pending=True, allow_near_miss=True)
 
-    (warning,) = account.warnings()
-    assert "but it has body.order_id" in warning
+    assert account.warnings() == []
 
 
 CHECKS = ["expect", "expect_none", "events", "expect_request", "requests"]

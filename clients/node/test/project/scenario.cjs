@@ -74,6 +74,13 @@ module.exports = (polyqueue, { test, beforeAll, afterEach, afterAll }) => {
     await polyqueue.inject('PurgeQueue', { error: true });
   });
 
+  test('fails for a handler that does not await its work', async () => {
+    const forward = ({ body }) => sqs.sendMessage({ QueueUrl: polyqueue.queueUrl('orders-dead'), MessageBody: body });
+    await polyqueue.trigger('orders', async ({ Records }) => Records.forEach(forward));
+    await send('one');
+    await polyqueue.expect('orders-dead', 'sent');
+  });
+
   test('fails for a check that is not awaited', () => {
     polyqueue.expect('orders-dead', 'expired', { wait: '300ms' }).catch(() => {});
   });

@@ -204,6 +204,7 @@ class JUnitClientIT {
                         body,
                         Map.of("color", "red"),
                         1,
+                        null,
                         null));
 
         for (String messageGroup : List.of("a", "b")) {
@@ -214,6 +215,32 @@ class JUnitClientIT {
         assertThat(polyqueue.events(sent("steps.fifo").messageGroup("b")))
                 .extracting(MessageEvent::messageGroup)
                 .containsExactly("b");
+    }
+
+    @Test
+    void onlyAnExtendedEventHasTheNewTimeout() {
+        send("1");
+        String handle = sqs.receiveMessage(receive -> receive.queueUrl(orders))
+                .messages()
+                .getFirst()
+                .receiptHandle();
+        for (int seconds : List.of(900, 300, 0)) {
+            sqs.changeMessageVisibility(
+                    change -> change.queueUrl(orders).receiptHandle(handle).visibilityTimeout(seconds));
+        }
+
+        assertThat(polyqueue.events())
+                .extracting(MessageEvent::visibilityTimeout)
+                .containsExactly(null, null, Duration.ofMinutes(15), Duration.ofMinutes(5), null);
+    }
+
+    @Test
+    void aCheckForNoneFailsBesideANearMissUnlessThatIsAllowed() {
+        send("{\"order_id\": 7}");
+        Events misspelled = sent("orders").field("orderId", 7).allowPending();
+
+        assertFails(() -> polyqueue.expectNone(misspelled), "set allowNearMiss");
+        polyqueue.expectNone(misspelled.allowNearMiss());
     }
 
     @Test

@@ -52,7 +52,18 @@ class ApplicationBugsIT {
                 .hasSize(1);
         assertThat(failure(account.get(noInvoice + "&body.amount=10&allowPending=true"), 409, "NearMiss"))
                 .contains("(a string, not a number)");
-        assertThat(found("body.amount=11&exactly=0&allowPending=true")).isEmpty();
+        assertThat(found("body.amount=10&exactly=0&allowPending=true&allowNearMiss=true"))
+                .isEmpty();
+        assertThat(found("body.order_id=8&exactly=0&allowPending=true")).isEmpty();
+    }
+
+    @Test
+    void allowingANearMissNeitherAllowsAMatchNorSuitsAnotherCount() {
+        account.send(invoices, ORDER);
+
+        failure(account.get(noInvoice + "&body.amount=10&allowNearMiss=true"), 409, "UnexpectedEvent");
+        assertThat(account.get(inInvoices + "exactly=1&allowNearMiss=true").toString())
+                .contains("status=400", "allowNearMiss has no effect");
     }
 
     @ParameterizedTest
@@ -73,7 +84,7 @@ class ApplicationBugsIT {
             attribute.color=Blue          |
             """)
     @Slow
-    void anAbsenceCheckWarnsOfANearMiss(String criteria, @Nullable String difference) {
+    void anAbsenceCheckFailsBesideANearMissUnlessThatIsAllowed(String criteria, @Nullable String difference) {
         var color = software.amazon.awssdk.services.sqs.model.MessageAttributeValue.builder()
                 .dataType("String")
                 .stringValue("Red");
@@ -84,12 +95,15 @@ class ApplicationBugsIT {
                     send.queueUrl(invoices).messageBody(body).messageAttributes(Map.of("color", color.build())));
         }
 
-        assertThat(found("exactly=0&allowPending=true&" + criteria)).isEmpty();
+        String check = "exactly=0&allowPending=true&" + criteria;
+        if (difference != null) {
+            assertThat(failure(account.get(inInvoices + check), 409, "NearMiss"))
+                    .contains("no event in invoices", difference, "set allowNearMiss");
+            check += "&allowNearMiss=true";
+        }
 
-        assertThat(account.get("warnings").at("/warnings"))
-                .hasSize(difference == null ? 0 : 1)
-                .allSatisfy(warning ->
-                        assertThat(warning.stringValue()).contains("no event in invoices", "near miss", difference));
+        assertThat(found(check)).isEmpty();
+        assertThat(account.get("warnings").at("/warnings")).isEmpty();
     }
 
     @Test

@@ -125,11 +125,7 @@ class InactiveFunctionsIT {
     @Test
     void aTopicCheckFailsForASubscribedFunctionThatMissedAMessage() {
         load("!Ref Billed", true);
-        try (SnsClient sns = Sns.client(TestServer.shared().url(), tools.number, "any", "us-east-1")) {
-            sns.publish(message -> message.topicArn("arn:aws:sns:us-east-1:" + tools.number + ":Refunds")
-                    .message("a refund"));
-        }
-        ok(tools.get("events?topic=Refunds&type=skipped&wait=60s"));
+        publishARefund();
 
         assertThat(failureOf("events?topic=Billed&type=published&exactly=0"))
                 .contains("Billing has no handler", "missed a message from Refunds");
@@ -190,8 +186,25 @@ class InactiveFunctionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"!Ref InvoicesArchive", "!Ref Refunds", "'https://sqs.us-east-1.amazonaws.com/1/Invoices'"})
-    void aCheckForNonePassesIfTheFunctionSendsElsewhere(String variable) {
+    void aCheckForNoneFailsIfOnlyTheFunctionsCodeMayNameTheQueue(String variable) {
         load(variable, true);
+        tools.send("Orders", "an order");
+
+        assertBlamesOnlyTheCode(NO_INVOICE, "Billing has no handler, and a message is waiting in Orders");
+        assertBlamesOnlyTheCode("requests?queue=Invoices&action=SendMessage&exactly=0", "Billing has no handler");
+    }
+
+    @Test
+    void theCodeOfASubscribedFunctionMayNameTheQueueToo() {
+        load("none", true);
+        publishARefund();
+
+        assertBlamesOnlyTheCode(NO_INVOICE, "Billing has no handler, and missed a message from Refunds");
+    }
+
+    @Test
+    void aCheckForNonePassesIfATriggerIsDisabledAndNoVariableNamesTheQueue() {
+        load("none", false);
         tools.send("Orders", "an order");
 
         assertThat(warningsAfter(NO_INVOICE)).isEmpty();
@@ -231,10 +244,10 @@ class InactiveFunctionsIT {
     }
 
     @Test
-    void aCheckForNonePassesIfTheFunctionOnlySharesItsServiceNameWithTheChain() {
+    void aSharedServiceNameDoesNotPutAFunctionInTheChain() {
         startChain("!Ref InvoicesArchive", "Payment", "Billing");
 
-        assertThat(warningsAfter(NO_INVOICE)).isEmpty();
+        assertBlamesOnlyTheCode(NO_INVOICE, "Checkout has no handler");
     }
 
     @ParameterizedTest
@@ -251,7 +264,7 @@ class InactiveFunctionsIT {
         load(TEMPLATE.formatted("!Ref Invoices", true) + REDRIVES);
         tools.send("Orders", "an order");
 
-        assertThat(warningsAfter("events?queue=Retries&type=sent&exactly=0")).isEmpty();
+        assertBlamesOnlyTheCode("events?queue=Retries&type=sent&exactly=0", "Billing has no handler");
     }
 
     @Test
@@ -260,6 +273,14 @@ class InactiveFunctionsIT {
         tools.send("Drafts", "a draft");
 
         assertThat(failureOf(NO_INVOICE)).contains("Billing has no handler", "dead letter");
+    }
+
+    private void publishARefund() {
+        try (SnsClient sns = Sns.client(TestServer.shared().url(), tools.number, "any", "us-east-1")) {
+            sns.publish(message -> message.topicArn("arn:aws:sns:us-east-1:" + tools.number + ":Refunds")
+                    .message("a refund"));
+        }
+        ok(tools.get("events?topic=Refunds&type=skipped&wait=60s"));
     }
 
     private void startChain(String variable, String... attached) {
@@ -299,6 +320,13 @@ class InactiveFunctionsIT {
                 .satisfies(warning ->
                         assertThat(text).contains(warning.split("passed, but a function has not run. ", 2)[1]));
         return text;
+    }
+
+    /** Also shows that the check passes with {@code allowPending}, without a warning. */
+    private void assertBlamesOnlyTheCode(String check, String function) {
+        assertThat(Replies.failure(tools.get(check), 409, "InactiveFunction"))
+                .contains("set allowPending", function, "Its code could affect this check");
+        assertThat(warningsAfter(check + "&allowPending=true")).isEmpty();
     }
 
     private List<String> warningsAfter(String check) {

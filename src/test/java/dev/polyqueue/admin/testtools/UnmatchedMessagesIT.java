@@ -204,6 +204,7 @@ class UnmatchedMessagesIT {
 
         putBill("Amount", "5000");
         assertThat(tools.get(none + "&body=other").status()).isEqualTo(200);
+        assertThat(tools.get(none + "&allowNearMiss=true").status()).isEqualTo(200);
         assertThat(warnings()).isEmpty();
         assertThat(tools.get(none).status()).isEqualTo(200);
         assertThat(warnings()).singleElement().asString().contains(MISSPELLED);

@@ -247,6 +247,14 @@ public final class Events {
         return with("allowPending", true);
     }
 
+    /**
+     * Lets {@code expectNone} pass even if a message only just misses the criteria: it has a similar name, such as
+     * {@code order_id} for {@code orderId}, a value of another type, or one that differs only in case or separators.
+     */
+    public Events allowNearMiss() {
+        return with("allowNearMiss", true);
+    }
+
     private Events with(String name, Object value) {
         return new Events(TestTools.with(parameters, name, Objects.requireNonNull(value, name)));
     }

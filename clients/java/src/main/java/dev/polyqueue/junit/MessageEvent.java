@@ -1,6 +1,7 @@
 package dev.polyqueue.junit;
 
 import com.grack.nanojson.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param decodedBody the body with Base64 and envelopes removed; equal to {@code body} if there are none
  * @param attributes the message attributes by name; binary values are in Base64
  * @param receiveCount the receive count at the time of the event
+ * @param visibilityTimeout the new timeout of an {@code extended} event; null for other events
  * @param reason why a consumer group or subscription did not receive the message, how late a consumer was, why an
  *     invocation failed, or why a trigger's filter deleted the message; null for other events
  */
@@ -41,6 +43,7 @@ public record MessageEvent(
         @Nullable String decodedBody,
         Map<String, String> attributes,
         int receiveCount,
+        @Nullable Duration visibilityTimeout,
         @Nullable String reason) {
 
     static MessageEvent of(JsonObject json) {
@@ -60,6 +63,7 @@ public record MessageEvent(
                 json.getString("decodedBody", json.getString("body")),
                 Collections.unmodifiableMap(attributes),
                 json.getInt("receiveCount"),
+                json.has("visibilityTimeout") ? Duration.ofSeconds(json.getLong("visibilityTimeout")) : null,
                 json.getString("reason"));
     }
 }

@@ -284,7 +284,8 @@ public final class Polyqueue {
     /**
      * Waits for the application to finish processing its messages, then checks that no event matches. Unless you set
      * {@link Events#allowPending}, the check also fails if messages are still unfinished after {@link Events#settle},
-     * if no consumer polls the account in time, or if a template's function that could cause the event has not run.
+     * if no consumer polls the account in time, or if a function that could cause the event has not run. Unless you set
+     * {@link Events#allowNearMiss}, it fails if a message only just misses the criteria.
      */
     public void expectNone(Events events) {
         refuse("expectNone", events.parameters(), "atLeast", "exactly");

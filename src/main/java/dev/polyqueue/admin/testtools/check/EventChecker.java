@@ -11,6 +11,7 @@ import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.platform.AccountWarningLog;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,10 +64,16 @@ class EventChecker {
      * is not, or if the check is meaningless because it could never fail.
      *
      * @param after the event number after which to count; null for the last reset
+     * @param allowsNearMiss whether a check for none may pass although a message only just misses its criteria
      */
-    Found check(Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
+    Found check(
+            Set<String> accounts,
+            @Nullable Long after,
+            EventFilter filter,
+            ExpectedCount expected,
+            boolean allowsNearMiss) {
         history.checkCursor(after);
-        Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
+        Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected, allowsNearMiss);
         check.findSources(); // refuses an ambiguous name at once
         Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
         try {
@@ -82,16 +89,18 @@ class EventChecker {
         private final EventCursor cursor;
         private final EventFilter filter;
         private final ExpectedCount expected;
+        private final boolean allowsNearMiss;
         private final List<MessageEvent> selected = new ArrayList<>();
 
         /** Whether the queue or topic has had any event. If so, it counts as known even if it was deleted since. */
         private boolean sourceHasEvents;
 
-        Check(Set<String> accounts, EventCursor cursor, EventFilter filter, ExpectedCount expected) {
+        Check(Set<String> accounts, EventCursor cursor, EventFilter filter, ExpectedCount expected, boolean allowsNearMiss) {
             this.accounts = accounts;
             this.cursor = cursor;
             this.filter = filter;
             this.expected = expected;
+            this.allowsNearMiss = allowsNearMiss;
         }
 
         /** Also moves their due dead letters, so that those have their events. */
@@ -170,13 +179,15 @@ class EventChecker {
             String claim = expected.claim(filter.noun(), filter.criteria());
             if (expected.isNone()) {
                 wrongAccount.refuse(accounts, claim);
-                refuseNearMiss(claim);
+                findNearMiss().ifPresent(reason -> reason.refuse(accounts, claim));
             }
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
             if (expected.isNone()) {
                 inactiveFunctions.refuseOrWarn(accounts, filter.sources(), claim, expected);
+            }
+            if (expected.isNone() && !allowsNearMiss) {
                 String account = Collections.min(accounts); // any will do, because they are listed and reset together
-                explanation.warnings(cursor.all()).forEach(warning -> warnings.add(account, warning));
+                explanation.warning(cursor.all()).ifPresent(warning -> warnings.add(account, warning));
             }
             if (expected.isExact() && filter.selectsDeliveries()) {
                 explanation.keptOutByFilters(cursor.all()).forEach(unmatched::markIntended);
@@ -184,13 +195,12 @@ class EventChecker {
             return pass();
         }
 
-        /** A check for no message with the ID 42 must not pass merely because the message has the ID "42". */
-        private void refuseNearMiss(String claim) {
-            cursor.all().stream().filter(filter::missesOnlyInForm).findFirst().ifPresent(event -> {
-                String text = "Cannot confirm that " + claim + ", because a message matches except for its format:"
-                        + describer.nearMiss(event, filter.differences(event));
-                throw CheckFailedException.conflict("NearMiss", text, accounts);
-            });
+        /** A check for no orderId 42 must not pass merely because the message has "42", or an order_id. */
+        private Optional<Objection> findNearMiss() {
+            return cursor.all().stream()
+                    .filter(event -> !allowsNearMiss && filter.isNearMiss(event))
+                    .min(Comparator.comparing(event -> !filter.missesOnlyInForm(event)))
+                    .map(event -> Objection.nearMiss(describer.nearMiss(event, filter.differences(event))));
         }
 
         private void checkDeadLetterQueue(List<EventSource> sources) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the failure message of an event check: what was expected, what came close, and what became of the messages.
- * Also builds the warnings of a check that has passed, and finds the skips that it relied on.
+ * Also builds the warning of a check that has passed, and finds the skips that it relied on.
  */
 final class EventExplanation {
 
@@ -78,24 +78,19 @@ final class EventExplanation {
     }
 
     /**
-     * Warns that a check for none may have passed because of a mistake: a message only just missed the check's
-     * criteria, or the filter of a checked consumer group or subscription.
+     * Warns that a check for none may have passed because of a mistake: a message only just missed the filter of a
+     * checked consumer group or subscription. That is no failure, because the cloud would skip the message too.
      */
-    List<String> warnings(List<MessageEvent> all) {
-        List<MessageEvent> events = latestFirst(all);
-        Stream<String> ofCriteria = events.stream()
-                .filter(filter::isNearMiss)
-                .limit(1)
-                .map(event -> describer.differences(event, filter.differences(event)));
-        Stream<MessageEvent> skips = events.stream()
+    Optional<String> warning(List<MessageEvent> all) {
+        Stream<MessageEvent> skips = latestFirst(all).stream()
                 .filter(event -> !UnmatchedMessageFinder.isUnmatched(event)) // those have their own warning
                 .flatMap(event -> directSkip(event).stream())
                 .filter(filter::selectsMessage);
-        return Stream.concat(
-                        ofCriteria, describer.nearFilterMisses(skips).limit(1).map(describer::skip))
-                .map(miss -> "The check that " + expected.claim(filter.noun(), filter.criteria())
-                        + " passed, but there is a near miss. " + miss)
-                .toList();
+        return describer
+                .nearFilterMisses(skips)
+                .findFirst()
+                .map(skip -> "The check that " + expected.claim(filter.noun(), filter.criteria())
+                        + " passed, but there is a near miss. " + describer.skip(skip));
     }
 
     /** The unmatched messages that the check would have counted on arrival, except near misses, which stay suspect. */

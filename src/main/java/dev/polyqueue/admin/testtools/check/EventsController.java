@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.http.StreamedResponse;
 import io.swagger.v3.oas.annotations.Hidden;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -38,6 +41,10 @@ import org.springframework.web.bind.annotation.RestController;
 @ConditionalOnTestTools
 @RequestMapping(TestToolsPaths.BASE + "/events")
 class EventsController {
+
+    private static final Set<String> CHECK_PARAMETERS = Stream.concat(
+                    ExpectedCount.PARAMETERS.stream(), Stream.of("allowNearMiss"))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final History history;
     private final EventChecker checker;
@@ -100,8 +107,11 @@ class EventsController {
      * @param allowPending lets {@code exactly} pass even if messages are unfinished. A message is unfinished if it was
      *     received and not deleted, is waiting for a push or a retry, or is visible or delayed in a queue or consumer
      *     group that has been polled or has a trigger. Also lets {@code exactly=0} pass if no client in the account
-     *     has polled for messages by the end of {@code wait}, as when you test a producer, or if a template's function
+     *     has polled for messages by the end of {@code wait}, as when you test a producer, or if a function
      *     that could cause the event has not run
+     * @param allowNearMiss lets {@code exactly=0} pass even if a message only just misses the criteria: it has a
+     *     similar name, such as {@code order_id} for {@code orderId}, a value of another type, or one that differs
+     *     only in case or separators
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ApiResponse(
@@ -131,12 +141,16 @@ class EventsController {
             @RequestParam(required = false) @Min(0) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
-            @RequestParam(defaultValue = "false") boolean allowPending) {
+            @RequestParam(defaultValue = "false") boolean allowPending,
+            @RequestParam(defaultValue = "false") boolean allowNearMiss) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
+        if (allowNearMiss && !expected.isNone()) {
+            throw new InvalidRequestException("allowNearMiss has no effect without exactly=0");
+        }
         return () -> {
             EventFilter filter =
-                    database.query(expected.deadline(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
-            EventChecker.Found found = checker.check(accounts.names(), after, filter, expected);
+                    database.query(expected.deadline(), () -> filter(accounts, parameters, CHECK_PARAMETERS));
+            EventChecker.Found found = checker.check(accounts.names(), after, filter, expected, allowNearMiss);
             idleWarnings.checked(filter, found.events());
             deadLetters.checked(filter, found.events());
             return new EventList(found, event -> EventView.of(event, names), pool);

@@ -49,7 +49,8 @@ import org.springframework.util.MultiValueMap;
  * Names the templates' functions that could have sent what a check looks for, but have not run: they have no handler,
  * or their trigger is disabled. A function could have sent it if one of its variables names a checked queue or topic,
  * or anything that feeds one through a chain of subscriptions, redrive policies and functions. So could one whose
- * waiting message would get there as a dead letter.
+ * waiting message would get there as a dead letter. A check for none also fails for any other function without a
+ * handler, because only its code may name the queue.
  */
 @Component
 @ConditionalOnTestTools
@@ -84,15 +85,18 @@ final class InactiveFunctionDetector {
      * @param source the ARN of the queue or topic that has the function's message
      * @param reason continues a sentence whose subject is the function, up to the source's name
      */
-    private record Inactive(String functionName, String source, String reason) {
+    private record Inactive(String functionName, String source, String reason, boolean isDisabled) {
         String sourceName() {
             return source.substring(source.lastIndexOf(':') + 1);
         }
 
         String describe(TemplateResource function, Optional<String> variable) {
             String link = variable.isEmpty() ? "A dead letter" : "Its variable " + variable.get() + " suggests that it";
-            return "The function %s %s %s. %s could affect this check."
-                    .formatted(function.qualifiedId(), reason, sourceName(), link);
+            return describe(function.qualifiedId(), link);
+        }
+
+        String describe(String function, String link) {
+            return "The function %s %s %s. %s could affect this check.".formatted(function, reason, sourceName(), link);
         }
     }
 
@@ -101,12 +105,16 @@ final class InactiveFunctionDetector {
 
     /**
      * Fails a check for none that would pass with this claim, because it says nothing about such functions. The caller
-     * adds their {@linkplain #describe descriptions} to the failure. A check that allows pending work only warns.
+     * adds their {@linkplain #describe descriptions} to the failure. A check that allows pending work only warns, and
+     * only of the functions that the template connects with it.
      */
     void refuseOrWarn(Set<String> accounts, SourceFilter checked, String claim, ExpectedCount expected) {
         List<String> sentences = describe(accounts, checked, expected.deadline());
-        if (!sentences.isEmpty() && !expected.allowsPending()) {
-            Objection.inactiveFunction().refuse(accounts, claim);
+        if (!expected.allowsPending()) {
+            List<String> others = sentences.isEmpty() ? describeAnyWithoutHandler(accounts, expected) : List.of();
+            if (!sentences.isEmpty() || !others.isEmpty()) {
+                Objection.inactiveFunction(others).refuse(accounts, claim);
+            }
         }
         String account = Collections.min(accounts); // any will do, because they are listed and reset together
         for (String sentence : sentences) {
@@ -116,11 +124,29 @@ final class InactiveFunctionDetector {
 
     /** Returns a line about each such function. */
     List<String> describe(Set<String> accounts, SourceFilter checked, Deadline wait) {
-        List<Inactive> inactive = Stream.concat(withWaitingMessages(accounts), withMissedMessages(accounts))
-                .distinct()
-                .toList();
+        List<Inactive> inactive = inactive(accounts).toList();
         // Usually there is none, which needs no query
         return inactive.isEmpty() ? List.of() : database.query(wait, () -> describeChain(accounts, checked, inactive));
+    }
+
+    /** Leaves out disabled triggers, which would not run on AWS either. */
+    private List<String> describeAnyWithoutHandler(Set<String> accounts, ExpectedCount expected) {
+        List<Inactive> inactive = inactive(accounts)
+                .filter(each -> !each.isDisabled())
+                .limit(MessageDescriber.MAX_LINES)
+                .toList();
+        if (inactive.isEmpty()) {
+            return List.of();
+        }
+        LogicalIds ids = database.query(expected.deadline(), () -> finder.logicalIds(accounts));
+        return inactive.stream()
+                .map(each -> each.describe(ids.idOfFunction(each.functionName()), "Its code"))
+                .toList();
+    }
+
+    private Stream<Inactive> inactive(Set<String> accounts) {
+        return Stream.concat(withWaitingMessages(accounts), withMissedMessages(accounts))
+                .distinct();
     }
 
     /** Walks upstream from the check, nearest function first. Each is visited once, so a cycle ends. */
@@ -194,7 +220,8 @@ final class InactiveFunctionDetector {
                         mapping.function().name(),
                         arn(mapping.queue()),
                         (mapping.definition().enabled() ? "has no handler" : "has a disabled trigger")
-                                + ", and a message is waiting in"));
+                                + ", and a message is waiting in",
+                        !mapping.definition().enabled()));
     }
 
     private Stream<Inactive> withMissedMessages(Set<String> accounts) {
@@ -210,7 +237,8 @@ final class InactiveFunctionDetector {
         return source.endpoints().stream()
                 .flatMap(address -> FunctionArn.parse(address).stream())
                 .filter(function -> endpoints.find(function.key()).isEmpty())
-                .map(function -> new Inactive(function.name(), topic, "has no handler, and missed a message from"));
+                .map(function ->
+                        new Inactive(function.name(), topic, "has no handler, and missed a message from", false));
     }
 
     private List<EventSourceMapping> mappings(Set<String> accounts) {

@@ -42,11 +42,16 @@ record LogicalIds(List<TemplateResource> resources) {
     /** The timeout in seconds of the function with this physical name; null if no template declares it. */
     @Nullable
     Integer timeoutOf(String function) {
-        return of(Kind.FUNCTION)
-                .filter(each -> each.name().equals(function))
-                .map(TemplateResource::timeoutSeconds)
-                .findFirst()
-                .orElse(null);
+        return function(function).map(TemplateResource::timeoutSeconds).orElse(null);
+    }
+
+    /** The logical ID of the function with this physical name, or that name if no template declares it. */
+    String idOfFunction(String name) {
+        return function(name).map(TemplateResource::qualifiedId).orElse(name);
+    }
+
+    private Optional<TemplateResource> function(String name) {
+        return of(Kind.FUNCTION).filter(each -> each.name().equals(name)).findFirst();
     }
 
     /** The logical IDs in their shortest form, for suggestions. */

@@ -216,12 +216,7 @@ final class MessageDescriber {
 
     /** Describes, on a new line, how the event's message differs from what a check expects. */
     String nearMiss(MessageEvent event, List<String> differences) {
-        return "\n- " + differences(event, differences);
-    }
-
-    /** Like {@link #nearMiss}, as a sentence. */
-    String differences(MessageEvent event, List<String> differences) {
-        return message(event) + " has " + FailureTexts.list(differences) + ".";
+        return "\n- " + message(event) + " has " + FailureTexts.list(differences) + ".";
     }
 
     /** Says who skipped the message of a {@code skipped} event, and why. */

@@ -6,9 +6,10 @@ import dev.polyqueue.admin.testtools.history.MessageCopy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Why an exact check cannot pass although its count is right: the application may still change that count.
+ * Why an exact check cannot pass although its count is right. Usually, the application may still change that count.
  *
  * @param reason continues "Cannot confirm that ..., because", and has whole lines
  */
@@ -55,11 +56,21 @@ record Objection(String code, String reason) {
                         + OPTION);
     }
 
-    static Objection inactiveFunction() {
+    /** @param message a list item that says how a message differs from the criteria */
+    static Objection nearMiss(String message) {
+        return new Objection(
+                "NearMiss",
+                "a message only just misses the criteria:" + message
+                        + "\nIf the difference is intended, set allowNearMiss (allow_near_miss in Python).");
+    }
+
+    /** @param functions a line about each function, unless the caller adds those to the failure */
+    static Objection inactiveFunction(List<String> functions) {
         return new Objection(
                 "InactiveFunction",
                 "a function has not run. Attach its handler and enable its trigger. If the test is meant to leave it"
-                        + " out, " + OPTION);
+                        + " out, " + OPTION
+                        + functions.stream().map("\n"::concat).collect(Collectors.joining()));
     }
 
     static Objection unsteady() {

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param decodedBody the decoded content, if the body is Base64 or an envelope
  * @param attributes the message attributes by name; binary values are in Base64
  * @param visibleAt when the message becomes visible
+ * @param visibilityTimeout the new timeout in seconds; only in {@code extended}
  * @param receiveCount the message's receive count at the time of the event
  * @param client the address of the client that received the message
  * @param deadLetterQueue the queue that the message was moved to
@@ -79,6 +80,7 @@ public record EventView(
         @Nullable String decodedBody,
         @Nullable Map<String, String> attributes,
         @Nullable Instant visibleAt,
+        @Nullable Long visibilityTimeout,
         @Nullable Integer receiveCount,
         @Nullable String client,
         @Nullable String deadLetterQueue,
@@ -128,6 +130,7 @@ public record EventView(
                 body == null ? null : MessageBodies.decoded(body),
                 withContent ? attributes(message) : null,
                 event.visibleAt() == 0 ? null : Instant.ofEpochMilli(event.visibleAt()),
+                event.type() == EventType.EXTENDED ? Math.ceilDiv(event.visibleAt() - event.time(), 1000) : null,
                 inTopic ? null : attempts,
                 event.type() == EventType.RECEIVED ? event.detail() : null,
                 source instanceof InQueue in && event.type() == EventType.DEAD_LETTERED
@@ -162,6 +165,7 @@ public record EventView(
                 null,
                 null,
                 visibleAt,
+                visibilityTimeout,
                 receiveCount,
                 client,
                 deadLetterQueue,

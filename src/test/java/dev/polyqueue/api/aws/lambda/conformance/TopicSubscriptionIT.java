@@ -426,8 +426,11 @@ class TopicSubscriptionIT {
         advance(300);
         assertThat(sns.bodies(deadLetters)).isEmpty();
         assertThat(tools.get("events?type=skipped&exactly=1").status()).isEqualTo(200);
-        assertThat(tools.get("events?type=pushFailed&exactly=0").status()).isEqualTo(200);
-        assertThat(tools.get("events?type=pushed&exactly=0").status()).isEqualTo(200);
+        assertThat(tools.get("events?type=pushFailed&exactly=0").toString())
+                .contains("status=409", "The function bill has no handler", "set allowPending");
+        assertThat(tools.get("events?type=pushFailed,pushed&exactly=0&allowPending=true")
+                        .status())
+                .isEqualTo(200);
         assertThat(tools.get("events?type=pushed&atLeast=1").at("/detail").stringValue())
                 .containsOnlyOnce("was skipped by topic")
                 .contains("(The function bill has no endpoint")
