@@ -5,18 +5,24 @@ from pathlib import Path
 import boto3
 import pytest
 
-pytestmark = pytest.mark.polyqueue(queues=Path(__file__).with_name("queues.yaml"))
+QUEUES = Path(__file__).parents[1] / "queues"
 
 
-def send(polyqueue):
+def send_and_check(polyqueue, **count):
     boto3.client("sqs").send_message(QueueUrl=polyqueue.queue_url("orders"), MessageBody='{"id": 42}')
+    polyqueue.expect("orders", "sent", fields={"id": 42}, **count)
 
 
-def test_the_tutorial(polyqueue):
-    send(polyqueue)
-    polyqueue.expect("orders", "sent", fields={"id": 42})
+@pytest.mark.polyqueue(queues=QUEUES / "two.yaml")
+def test_two(polyqueue):
+    send_and_check(polyqueue)
 
 
-def test_the_tutorial_with_exactly(polyqueue):
-    send(polyqueue)
-    polyqueue.expect("orders", "sent", fields={"id": 42}, exactly=1)
+@pytest.mark.polyqueue(queues=QUEUES / "twenty.yaml")
+def test_twenty(polyqueue):
+    send_and_check(polyqueue)
+
+
+@pytest.mark.polyqueue(queues=QUEUES / "two.yaml")
+def test_exactly(polyqueue):
+    send_and_check(polyqueue, exactly=1)

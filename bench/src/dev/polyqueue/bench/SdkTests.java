@@ -9,31 +9,54 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Collects the times of the tests in {@code bench/python} from pytest's reports, which include setup and teardown. */
+/** Collects the times of tests with an SDK from their reports, which include setup and teardown. */
 final class SdkTests {
 
     static final String POLYQUEUE = "Polyqueue";
+    static final String BASELINE = "Baseline";
     static final String ELASTICMQ = "ElasticMQ";
     static final String MOTO = "moto";
 
-    private static final Pattern TEST_CASE = Pattern.compile("<testcase [^>]*name=\"(test_\\w+)[^>]* time=\"([0-9.]+)");
+    /** The files in {@code bench/queues}, and the test that uses only the SDK. */
+    static final List<String> SHAPES = List.of("two", "twenty", "alone");
+
+    private static final Pattern TEST_CASE = Pattern.compile("<testcase [^>]*name=\"test_(\\w+)[^>]* time=\"([0-9.]+)");
     private static final Map<String, String> TITLES = Map.of(
-            "test_three_messages", "boto3: a queue and three messages",
-            "test_a_hundred_messages", "boto3: a hundred messages, in tens",
-            "test_a_topic", "boto3: a topic, and ten publishes to a queue",
-            "test_the_tutorial", "pytest: the tutorial's first test, without `exactly`",
-            "test_the_tutorial_with_exactly", "pytest: the same with `exactly=1`");
+            "three_messages", "a queue and three messages",
+            "a_hundred_messages", "a hundred messages, in tens",
+            "a_topic", "a topic, and ten publishes to a queue",
+            "two", "one send and one check, with two queues",
+            "twenty", "the same with twenty queues and ten subscriptions",
+            "exactly", "two queues, and `exactly=1`",
+            "alone", "only the SDK's new client and send");
+
+    private record Test(String client, String name) {}
 
     /** By test, and then by server. */
-    private final Map<String, Map<String, List<Double>>> millis = new LinkedHashMap<>();
+    private final Map<Test, Map<String, List<Double>>> millis = new LinkedHashMap<>();
 
-    void add(String server, Path report) throws IOException {
+    /** Reads pytest's XML report. */
+    void addPytest(String client, String server, Path report) throws IOException {
         TEST_CASE
                 .matcher(Files.readString(report))
                 .results()
-                .forEach(test -> millis.computeIfAbsent(TITLES.get(test.group(1)), any -> new LinkedHashMap<>())
-                        .computeIfAbsent(server, any -> new ArrayList<>())
-                        .add(Double.parseDouble(test.group(2)) * 1000));
+                .forEach(
+                        test -> add(new Test(client, test.group(1)), server, Double.parseDouble(test.group(2)) * 1000));
+    }
+
+    /** Reads and deletes a report whose lines have a test's name and its milliseconds. */
+    void addLines(String client, String server, Path report) throws IOException {
+        for (String line : Files.readAllLines(report)) {
+            String[] words = line.split(" ");
+            add(new Test(client, words[0]), server, Double.parseDouble(words[1]));
+        }
+        Files.delete(report);
+    }
+
+    private void add(Test test, String server, double time) {
+        millis.computeIfAbsent(test, any -> new LinkedHashMap<>())
+                .computeIfAbsent(server, any -> new ArrayList<>())
+                .add(time);
     }
 
     String markdown() {
@@ -42,13 +65,13 @@ final class SdkTests {
 
                 Milliseconds for one test: the median, with the range in parentheses.
 
-                | Test | Polyqueue | ElasticMQ | Our ratio | moto | Our ratio |
-                | --- | --: | --: | --: | --: | --: |
+                | Test | Polyqueue | ElasticMQ | Our ratio | moto | Our ratio | Baseline | Our ratio | Beyond the SDK |
+                | --- | --: | --: | --: | --: | --: | --: | --: | --: |
                 """);
         millis.forEach((test, servers) -> {
             List<Double> ours = servers.get(POLYQUEUE);
-            table.append("| ").append(test).append(" | ").append(describe(ours));
-            for (String peer : List.of(ELASTICMQ, MOTO)) {
+            table.append("| %s: %s | %s".formatted(test.client, TITLES.get(test.name), describe(ours)));
+            for (String peer : List.of(ELASTICMQ, MOTO, BASELINE)) {
                 List<Double> theirs = servers.get(peer);
                 table.append(
                         theirs == null
@@ -56,9 +79,16 @@ final class SdkTests {
                                 : " | %s | %.2f"
                                         .formatted(describe(theirs), Starts.median(ours) / Starts.median(theirs)));
             }
-            table.append(" |\n");
+            boolean hasRatio = servers.containsKey(BASELINE) && !test.name.equals("alone");
+            table.append(
+                    hasRatio ? " | %.2f |\n".formatted(ownCost(test, POLYQUEUE) / ownCost(test, BASELINE)) : " | |\n");
         });
         return table.toString();
+    }
+
+    private double ownCost(Test test, String server) {
+        return Starts.median(millis.get(test).get(server))
+                - Starts.median(millis.get(new Test(test.client, "alone")).get(server));
     }
 
     private static String describe(List<Double> values) {

@@ -34,6 +34,7 @@ final class Starts implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(15);
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
     private static final String JAVA = JAVA_HOME.resolve("bin/java").toString();
+    private static final Path CHECKOUT = Path.of("").toAbsolutePath();
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
     private static final Path TESTS = Path.of("bench", "python").toAbsolutePath();
     private static final String THROWAWAY = "--polyqueue.throwaway=true";
@@ -63,7 +64,7 @@ final class Starts implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "DIRECTORY",
-            description = "Another built checkout, whose first minute is measured too")
+            description = "Another built checkout, whose first minute and small tests are measured too")
     private Path baseline;
 
     @Option(
@@ -132,7 +133,7 @@ final class Starts implements Callable<Integer> {
         Map<String, Start> servers = new LinkedHashMap<>();
         servers.put("ElasticMQ", new ElasticMq(Benchmark.PEER, false)::start);
         servers.put("moto", this::startMoto);
-        addServers(servers, "", Path.of("").toAbsolutePath(), work);
+        addServers(servers, "", CHECKOUT, work);
         servers.put("The image with Java's default inlining", entryPoint(work, "-XX:+TieredCompilation"));
         servers.put("The image as a throwaway container", entryPoint(work, THROWAWAY));
         if (baseline != null) {
@@ -159,44 +160,72 @@ final class Starts implements Callable<Integer> {
 
     /** Each server keeps running through all rounds, as a kept server does. The first round does not count. */
     private String measureSdkTests() throws Exception {
-        List<String> lease = prepareLease(JAR, work.resolve("warm-cache"));
+        Map<String, Path> checkouts = new LinkedHashMap<>(Map.of(SdkTests.POLYQUEUE, CHECKOUT));
+        if (baseline != null) {
+            checkouts.put(SdkTests.BASELINE, baseline.toAbsolutePath());
+        }
         running = new Deployment(work.resolve("server"));
-        running.lease(lease);
         new ElasticMq(Benchmark.PEER, false).start(running);
         startMoto(running);
+        List<Path> caches = List.of(work.resolve("warm-cache"), work.resolve("baseline/warm-cache"));
+        Map<String, String> urls = new LinkedHashMap<>();
+        for (String name : checkouts.keySet()) {
+            Path checkout = checkouts.get(name);
+            for (List<String> command : clients(checkout).preparations()) {
+                run(command);
+            }
+            running.lease(prepareLease(checkout.resolve("target/polyqueue.jar"), caches.get(urls.size())));
+            urls.put(name, running.url(2 + urls.size()).toString());
+        }
         SdkTests results = new SdkTests();
         for (int round = 0; round <= repetitions; round++) {
             SdkTests counted = round == 0 ? new SdkTests() : results;
-            runTests(counted, SdkTests.POLYQUEUE, "BENCH_URL=" + running.url(0), "test_boto3.py");
-            runTests(counted, SdkTests.ELASTICMQ, "BENCH_URL=" + running.url(1), "test_boto3.py", "-k", "not topic");
-            runTests(counted, SdkTests.MOTO, "BENCH_URL=" + running.url(2), "test_boto3.py");
-            runTests(
-                    counted,
-                    SdkTests.POLYQUEUE,
-                    "POLYQUEUE_URL=" + running.url(0),
-                    "test_plugin.py",
-                    "-ppytest_polyqueue");
-            runTests(counted, SdkTests.MOTO, "AWS_CONFIG_FILE=/dev/null", "test_moto.py");
+            runBoto3(counted, SdkTests.POLYQUEUE, running.url(2).toString());
+            runBoto3(counted, SdkTests.ELASTICMQ, running.url(0).toString(), "-k", "not topic");
+            runBoto3(counted, SdkTests.MOTO, running.url(1).toString());
+            for (String name : checkouts.keySet()) {
+                runSmallTests(counted, name, checkouts.get(name), urls.get(name));
+            }
+            counted.addPytest("pytest", SdkTests.MOTO, runTests(CHECKOUT, "AWS_CONFIG_FILE=/dev/null", "test_moto.py"));
+            Benchmark.log("Round %d of %d of the tests with an SDK".formatted(round, repetitions));
         }
         stopRunning();
         return results.markdown();
     }
 
-    private void runTests(SdkTests results, String server, String variable, String file, String... options)
-            throws Exception {
+    private void runBoto3(SdkTests results, String server, String url, String... options) throws Exception {
+        results.addPytest("boto3", server, runTests(CHECKOUT, "BENCH_URL=" + url, "test_boto3.py", options));
+    }
+
+    private void runSmallTests(SdkTests results, String server, Path checkout, String url) throws Exception {
+        String variable = "POLYQUEUE_URL=" + url;
+        results.addPytest("pytest", server, runTests(checkout, variable, "test_plugin.py", "-ppytest_polyqueue"));
+        results.addPytest("pytest", server, runTests(checkout, "BENCH_URL=" + url, "test_alone.py"));
+        Path report = work.resolve("times.txt");
+        run(isolated(List.of(variable), clients(checkout).junit(JAVA, report)));
+        results.addLines("JUnit", server, report);
+        for (String shape : SdkTests.SHAPES) {
+            run(isolated(List.of(variable), clients(checkout).node(shape, report)));
+        }
+        results.addLines("Node", server, report);
+    }
+
+    private TestClients clients(Path checkout) {
+        return new TestClients(checkout, work.resolve("junit-libraries"));
+    }
+
+    /** Returns pytest's report. */
+    private Path runTests(Path checkout, String variable, String file, String... options) throws Exception {
         Path report = work.resolve("report.xml");
         List<String> arguments = new ArrayList<>(List.of(options));
         arguments.addAll(List.of("--junitxml=" + report, TESTS.resolve(file).toString()));
-        runPytest(variable, arguments);
-        results.add(server, report);
-        Benchmark.log(file + " on " + server);
+        runPytest(checkout, variable, arguments);
+        return report;
     }
 
-    private void runPytest(String variable, List<String> arguments) throws Exception {
+    private void runPytest(Path checkout, String variable, List<String> arguments) throws Exception {
         List<String> variables = List.of(
-                variable,
-                "PYTHONPATH=" + Path.of("clients", "python").toAbsolutePath(),
-                "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1");
+                variable, "PYTHONPATH=" + checkout.resolve("clients/python"), "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1");
         List<String> command = new ArrayList<>(List.of(python, "-m", "pytest", "-q", "-pno:cacheprovider"));
         command.addAll(arguments);
         run(isolated(variables, command));
@@ -320,7 +349,7 @@ final class Starts implements Callable<Integer> {
 
     private void measureTest(String name) throws Exception {
         long begin = System.nanoTime();
-        runPytest("POLYQUEUE_JAR=" + JAR, List.of("-ppytest_polyqueue", "test_one.py"));
+        runPytest(CHECKOUT, "POLYQUEUE_JAR=" + JAR, List.of("-ppytest_polyqueue", "test_one.py"));
         record(name, begin);
     }
 
