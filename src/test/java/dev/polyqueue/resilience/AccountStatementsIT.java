@@ -4,12 +4,14 @@ import static dev.polyqueue.resilience.RawCalls.element;
 import static dev.polyqueue.resilience.RawCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import jakarta.persistence.EntityManagerFactory;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
@@ -78,6 +80,28 @@ class AccountStatementsIT {
                 i -> ok(calls.sns(subscribe + i)),
                 () -> assertThat(ok(calls.request("/_polyqueue/diagram?account=default")))
                         .contains("The queue does not exist"));
+    }
+
+    /** Two IDs, the queue, its consumer group and that group's copy, and now and then the size of all definitions. */
+    @Test
+    @UsesExclusiveServer
+    void aNewAccountNeedsOnlyTheStatementsThatStoreEachQueue() {
+        long one = statements(() -> createAndDeleteAccount(1));
+        long many = statements(() -> createAndDeleteAccount(1 + NEIGHBORS));
+
+        assertThat(one).isPositive();
+        if (!PostgresChoice.isCitus()) {
+            assertThat(many - one).isLessThan(6 * NEIGHBORS);
+        }
+    }
+
+    private void createAndDeleteAccount(int queues) {
+        List<String> names =
+                IntStream.range(0, queues).mapToObj("{name: q%d}"::formatted).toList();
+        try (CreatedAccount account = CreatedAccount.on(server, "sqs: {queues: " + names + "}")) {
+            assertThat(account.queues()).hasSize(queues);
+            ok(calls.request("/_polyqueue/accounts/" + account.tools.number).DELETE());
+        }
     }
 
     private void assertNoStatementForEach(IntConsumer createNeighbor, Runnable requests) {

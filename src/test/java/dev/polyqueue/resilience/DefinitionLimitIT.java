@@ -15,6 +15,8 @@ import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.TestAccountService;
@@ -35,6 +37,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -227,6 +230,27 @@ class DefinitionLimitIT {
 
         assertThat(accounts.queues(queue.account())).isPresent();
         ok(calls.request("/_polyqueue/accounts/" + queue.account()).DELETE());
+    }
+
+    @Test
+    void anAccountIsDeclaredAlthoughItsQueueIsCreatedAfterTheLookup() {
+        QueueService queues = server.bean(QueueService.class);
+        TestAccountService accounts = server.bean(TestAccountService.class);
+        ok(calls.sqs("CreateQueue&QueueName=model"));
+        Queue model = queues.find(new QueueKey(Provider.AWS, "000000000000", "us-east-1", "model"))
+                .orElseThrow();
+        QueueDraft raced = new QueueDraft(model.key().sibling("raced"), model.kind(), model.definition());
+        List<Boolean> found = new ArrayList<>();
+
+        accounts.declare("137000000006", "[]", "[]", false, () -> {
+            found.add(queues.find(raced.key()).isPresent());
+            ok(calls.sqs("CreateQueue&QueueName=raced"));
+            assertThat(queues.create(raced)).isEmpty();
+        });
+
+        assertThat(found).containsExactly(false, true);
+        accounts.remove("137000000006");
+        List.of(model.key(), raced.key()).forEach(queues::delete);
     }
 
     /** What others can see while the server is halfway is what would remain if it were killed then. */

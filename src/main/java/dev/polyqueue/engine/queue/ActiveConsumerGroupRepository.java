@@ -81,12 +81,16 @@ public class ActiveConsumerGroupRepository {
      * @param queue a queue whose row this transaction has written, so that nobody else can change it meanwhile
      */
     public void activate(Queue queue) {
-        int[] ids = ints(queue.allConsumerGroups(), ConsumerGroup::id);
-        deleteOthers(queue.id(), ids);
+        deleteOthers(queue.id(), ints(queue.allConsumerGroups(), ConsumerGroup::id));
+        add(queue);
+    }
+
+    /** Like {@link #activate}, for a queue that has no rows to delete because it is new. */
+    void add(Queue queue) {
         jdbc.sql(UPSERT)
                 .param("queueId", queue.id())
                 .param("queueVersion", queue.version())
-                .param("consumerGroupId", ids)
+                .param("consumerGroupId", ints(queue.allConsumerGroups(), ConsumerGroup::id))
                 .update();
     }
 

@@ -80,7 +80,7 @@ public class QueueService {
 
     /** Finds a queue, from the cache if possible. */
     public Optional<Queue> find(QueueKey key) {
-        return cache.find(key);
+        return QueueBatch.rulesOut(key) ? Optional.empty() : cache.find(key);
     }
 
     /** Whether {@link #find} would answer without the database. */
@@ -112,16 +112,29 @@ public class QueueService {
     /** Creates the queue; empty if the key is taken (the caller then compares with {@link #find}). */
     @Transactional
     public Optional<Queue> create(QueueDraft draft) {
-        if (repository.existsByQueueKey(draft.key())) {
+        if (!QueueBatch.rulesOut(draft.key()) && repository.existsByQueueKey(draft.key())) {
             return Optional.empty();
         }
         Queue created = loader.detach(repository.saveAndFlush(
                 new QueueEntity(draft, now(draft.key()), clocks.service().now())));
         limit.check();
-        active.activate(created);
-        changes.raise();
-        cache.created(created);
+        active.add(created);
+        QueueBatch.current().ifPresentOrElse(batch -> batch.add(created), () -> announce(List.of(created)));
         return Optional.of(created);
+    }
+
+    /** Runs changes that may create many queues in one transaction, with fewer statements for each. */
+    @Transactional
+    public void inBatch(Runnable work) {
+        List<Queue> created = QueueBatch.run(loader, work);
+        if (!created.isEmpty()) {
+            announce(created);
+        }
+    }
+
+    private void announce(List<Queue> created) {
+        changes.raise();
+        created.forEach(cache::created);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.CachedCopies;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -19,11 +21,14 @@ public class TestAccountService {
     private final TestAccountRepository repository;
     private final ClockRegistry clocks;
     private final DefinitionLimit limit;
+    private final QueueService queueService;
 
-    TestAccountService(TestAccountRepository repository, ClockRegistry clocks, DefinitionLimit limit) {
+    TestAccountService(
+            TestAccountRepository repository, ClockRegistry clocks, DefinitionLimit limit, QueueService queueService) {
         this.repository = repository;
         this.clocks = clocks;
         this.limit = limit;
+        this.queueService = queueService;
     }
 
     /**
@@ -39,7 +44,13 @@ public class TestAccountService {
     public void declare(String account, String queues, String templateResources, boolean temporary, Runnable apply) {
         repository.declare(
                 account, queues, templateResources, temporary, clocks.service().now());
-        limit.checkingAsAWhole(() -> CachedCopies.bypass(apply));
+        limit.checkingAsAWhole(() -> queueService.inBatch(() -> CachedCopies.bypass(apply)));
+    }
+
+    /** Runs several reads in one transaction, because starting one costs more than a small read. */
+    @Transactional(readOnly = true)
+    public <T> T read(Supplier<T> reads) {
+        return reads.get();
     }
 
     /** Returns the text of the account's queue file; empty if the account is not registered. */

@@ -2,7 +2,7 @@ package dev.polyqueue.engine.transaction;
 
 import dev.polyqueue.engine.DefinitionLimitException;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DefinitionLimit {
 
-    /** Within {@link #checkingAsAWhole}, whether a change was subject to the limit. */
-    private static final ScopedValue<AtomicBoolean> CHECKED = ScopedValue.newInstance();
+    /** The last check of {@link #checkingAsAWhole} decides. Earlier ones only cut a hopeless transaction short. */
+    private static final int CHANGES_PER_EARLY_CHECK = 10;
+
+    /** Within {@link #checkingAsAWhole}, how many changes were subject to the limit. */
+    private static final ScopedValue<AtomicInteger> CHECKED = ScopedValue.newInstance();
 
     private final DefinitionSizeRepository sizes;
     private final long bytes;
@@ -33,10 +36,8 @@ public final class DefinitionLimit {
         if (exempt.get()) {
             return;
         }
-        if (CHECKED.isBound()) {
-            CHECKED.get().set(true);
-        }
-        if (sizes.growsBeyond(bytes)) {
+        boolean isDue = !CHECKED.isBound() || CHECKED.get().incrementAndGet() % CHANGES_PER_EARLY_CHECK == 0;
+        if (isDue && sizes.growsBeyond(bytes)) {
             throw new DefinitionLimitException(bytes);
         }
     }
@@ -48,9 +49,9 @@ public final class DefinitionLimit {
      * @throws DefinitionLimitException which must roll the transaction back
      */
     public void checkingAsAWhole(Runnable changes) {
-        AtomicBoolean checked = new AtomicBoolean();
+        AtomicInteger checked = new AtomicInteger();
         ScopedValue.where(CHECKED, checked).run(changes);
-        if (checked.get()) {
+        if (checked.get() > 0) {
             sizes.lock();
             check();
         }

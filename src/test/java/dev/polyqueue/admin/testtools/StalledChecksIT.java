@@ -79,9 +79,9 @@ class StalledChecksIT {
             occupy(databaseThreads, answer);
             filtersMayBeRead.complete(null);
 
-            // The events check stalls while it waits for its count, and the requests check while it settles
-            assertThat(failure(checks.get(0).join(), 503, "Unavailable")).contains("did not complete within 16 s");
-            assertThat(failure(checks.get(1).join(), 503, "Unavailable")).contains("did not complete within 17 s");
+            // Both stall while they settle
+            checks.forEach(check ->
+                    assertThat(failure(check.join(), 503, "Unavailable")).contains("did not complete within 17 s"));
         } finally {
             filtersMayBeRead.complete(null);
             answer.complete(null);

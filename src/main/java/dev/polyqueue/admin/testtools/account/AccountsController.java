@@ -15,6 +15,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.testtools.TestAccountService;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.ApiRequest;
@@ -74,6 +75,7 @@ class AccountsController {
 
     private final AccountLifecycle lifecycle;
     private final AccountProvisioner provisioner;
+    private final TestAccountService store;
     private final QueueService queues;
     private final TopicService topics;
     private final List<TopicAdminAdapter> topicApis;
@@ -87,6 +89,7 @@ class AccountsController {
     AccountsController(
             AccountLifecycle lifecycle,
             AccountProvisioner provisioner,
+            TestAccountService store,
             QueueService queues,
             TopicService topics,
             List<TopicAdminAdapter> topicApis,
@@ -95,6 +98,7 @@ class AccountsController {
             DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
         this.provisioner = provisioner;
+        this.store = store;
         this.queues = queues;
         this.topics = topics;
         this.topicApis = topicApis;
@@ -304,7 +308,7 @@ class AccountsController {
     }
 
     private AccountView view(Declared declared, ApiRequest request) {
-        return database.call(() -> read(declared.accounts(), declared.templates(), request));
+        return database.call(() -> store.read(() -> read(declared.accounts(), declared.templates(), request)));
     }
 
     private AccountView read(TestAccounts accounts, List<Converted> templates, ApiRequest request) {

@@ -74,7 +74,6 @@ class EventChecker {
             boolean allowsNearMiss) {
         history.checkCursor(after);
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected, allowsNearMiss);
-        check.findSources(); // refuses an ambiguous name at once
         Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
         try {
             return !expected.isExact() && check.hasEnough() ? check.pass() : check.conclude(objection);
@@ -95,7 +94,12 @@ class EventChecker {
         /** Whether the queue or topic has had any event. If so, it counts as known even if it was deleted since. */
         private boolean sourceHasEvents;
 
-        Check(Set<String> accounts, EventCursor cursor, EventFilter filter, ExpectedCount expected, boolean allowsNearMiss) {
+        Check(
+                Set<String> accounts,
+                EventCursor cursor,
+                EventFilter filter,
+                ExpectedCount expected,
+                boolean allowsNearMiss) {
             this.accounts = accounts;
             this.cursor = cursor;
             this.filter = filter;

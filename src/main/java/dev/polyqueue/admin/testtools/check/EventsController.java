@@ -148,18 +148,15 @@ class EventsController {
             throw new InvalidRequestException("allowNearMiss has no effect without exactly=0");
         }
         return () -> {
-            EventFilter filter =
-                    database.query(expected.deadline(), () -> filter(accounts, parameters, CHECK_PARAMETERS));
+            SourceFinder.Lookup lookup = database.query(
+                    expected.deadline(), () -> finder.lookUp(accounts.names(), SourceFilter.of(parameters)));
+            EventFilter filter = new EventFilter(parameters, lookup.resolved(), CHECK_PARAMETERS, names);
+            finder.moveDueDeadLetters(lookup.sources(), expected.deadline());
             EventChecker.Found found = checker.check(accounts.names(), after, filter, expected, allowNearMiss);
             idleWarnings.checked(filter, found.events());
             deadLetters.checked(filter, found.events());
             return new EventList(found, event -> EventView.of(event, names), pool);
         };
-    }
-
-    private EventFilter filter(TestAccounts accounts, Map<String, String> parameters, Set<String> others) {
-        return new EventFilter(
-                parameters, finder.resolve(accounts.names(), SourceFilter.of(parameters)), others, names);
     }
 
     /** Streams the selected events as they happen, starting with past ones. */
@@ -173,7 +170,8 @@ class EventsController {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        EventFilter filter = filter(accounts, parameters, Set.of("account", "after"));
+        SourceFilter sources = finder.resolve(accounts.names(), SourceFilter.of(parameters));
+        EventFilter filter = new EventFilter(parameters, sources, Set.of("account", "after"), names);
         if (lastId == null && !filter.sources().selectsAll()) { // a stream may resume after its queue was deleted
             finder.require(accounts.names(), filter.sources(), 409);
         }

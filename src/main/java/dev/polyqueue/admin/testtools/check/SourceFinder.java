@@ -76,12 +76,20 @@ final class SourceFinder {
      * within one API.
      */
     List<EventSource> find(Set<String> accounts, SourceFilter filter) {
+        return lookUp(accounts, filter).sources();
+    }
+
+    /** The results of {@link #resolve} and {@link #find}. */
+    record Lookup(SourceFilter resolved, List<EventSource> sources) {}
+
+    /** Reads the queues or topics once for both results. */
+    Lookup lookUp(Set<String> accounts, SourceFilter filter) {
         List<EventSource> all = existing(accounts, filter);
         SourceFilter resolved = resolve(accounts, all, filter);
         List<EventSource> found = selected(all, resolved);
         checkOneGroup(found, resolved);
         checkUnique(found, filter.name());
-        return found;
+        return new Lookup(resolved, found);
     }
 
     /**
