@@ -7,6 +7,11 @@ const { startServer } = require('./server');
 /** A promise of the server. A rejection is kept too, so that later test files fail at once. */
 let server;
 
+/** Far below any server's or proxy's limit, so that none closes a connection just as a request is sent on it. */
+const MAX_IDLE_MILLIS = 2000;
+/** By module. They keep their connections, because the server checks who owns each new one. */
+const agents = new Map();
+
 const tasks = {
   async start(env) {
     server ??= startServer(env);
@@ -27,7 +32,11 @@ const tasks = {
           ),
         );
       const http = require(endpoint.startsWith('https:') ? 'node:https' : 'node:http');
-      const options = { method, headers, agent: false, signal: AbortSignal.timeout(timeout) };
+      const agent = agents.getOrInsertComputed(
+        http,
+        () => new http.Agent({ keepAlive: true, timeout: MAX_IDLE_MILLIS }),
+      );
+      const options = { method, headers, agent, signal: AbortSignal.timeout(timeout) };
       const request = http.request(endpoint + path, options, (response) => {
         let text = '';
         response.setEncoding('utf8').on('data', (chunk) => (text += chunk));

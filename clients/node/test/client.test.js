@@ -1,7 +1,9 @@
 const assert = require('node:assert/strict');
+const { once } = require('node:events');
 const { existsSync } = require('node:fs');
 const path = require('node:path');
 const { test } = require('node:test');
+const { Worker } = require('node:worker_threads');
 const MNSClient = require('@alicloud/mns');
 const { SQS } = require('@aws-sdk/client-sqs');
 const { ConfigFileAuthenticationDetailsProvider } = require('oci-common');
@@ -205,6 +207,23 @@ test("Alibaba's SDK uses the account's credentials", async (t) => {
   );
 
   await account.expect('mails', { body: 'hi' });
+});
+
+test('requests share a connection', async (t) => {
+  // In a thread, because synchronous calls block this one. Its report is the client's port
+  const standIn = new Worker(
+    `const server = require('node:http').createServer(({ socket }, response) =>
+       response.end(JSON.stringify({ account: '1', notes: [], warnings: [], message: socket.remotePort })));
+     server.listen(0, '127.0.0.1', () => require('node:worker_threads').parentPort.postMessage(server.address()));`,
+    { eval: true },
+  );
+  t.after(() => standIn.terminate());
+  const [{ port }] = await once(standIn, 'message');
+  const account = createAccount({ url: `http://127.0.0.1:${port}` });
+
+  const ports = [await account.report(), await account.report(), await account.report()];
+
+  assert.ok(new Set(ports).size < ports.length, `${ports}`); // a busy machine may outlast the idle timeout once
 });
 
 test('a server that is not there is named without its password', () => {

@@ -1,6 +1,7 @@
 """An account's test tools. The server does the work and writes the messages, so that all clients behave alike."""
 
 import base64
+import contextlib
 import datetime
 import decimal
 import http.client
@@ -14,6 +15,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal
 
+from . import connections
 from .trigger import Handler, Trigger
 from .variables import RESERVED, TURNS
 
@@ -797,15 +799,18 @@ class Polyqueue:
 
     def close(self) -> None:
         """Deletes the account, or resets the default accounts. The fixtures call this."""
+        self._start_closing()()
+
+    def _start_closing(self) -> Callable[[], object]:
+        """Returns a function that waits until the server has finished."""
         for trigger in self._triggers:
             trigger.stop()
         TURNS.end(self)
         if self._oci_directory:
             self._oci_directory.cleanup()
         if self.account == "default":
-            self._call("POST", "reset", wait="0s")
-        else:
-            self._server.call("DELETE", f"accounts/{self.account}")
+            return self._server.send("POST", "reset", query={"account": self.account, "wait": "0s"})
+        return self._server.send("DELETE", f"accounts/{self.account}")
 
     def _wait(self, wait: Duration | None) -> str | None:
         return _duration(_first(wait, self._timeout))
@@ -875,33 +880,39 @@ class _Connection:
 
     def __init__(self, url: str) -> None:
         parts = urllib.parse.urlsplit(url)
-        login, _, self._host = parts.netloc.rpartition("@")
+        login, _, host = parts.netloc.rpartition("@")
         # An @ after the host means that the password contains a character such as /, and would leak into errors
-        if parts.scheme not in ("http", "https") or not self._host or url.count("@") != parts.netloc.count("@"):
+        if parts.scheme not in ("http", "https") or not host or url.count("@") != parts.netloc.count("@"):
             raise ValueError("The Polyqueue URL must look like http://localhost:9324")
-        self._type = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
+        is_secure = parts.scheme == "https"
+        self._origin = connections.Origin(
+            http.client.HTTPSConnection if is_secure else http.client.HTTPConnection, host
+        )
         self._path = parts.path.rstrip("/")
-        self.url = f"{parts.scheme}://{self._host}{self._path}"
+        self.url = f"{parts.scheme}://{host}{self._path}"
         self._headers = {"Content-Type": "application/json", "Accept": "application/json"}
         if login:
             self._headers["Authorization"] = "Basic " + base64.b64encode(urllib.parse.unquote_to_bytes(login)).decode()
 
     def call(self, method: str, path: str, body: Json | None = None, query: Json | None = None) -> Json:
+        return self.send(method, path, body, query)()
+
+    def send(self, method: str, path: str, body: Json | None = None, query: Json | None = None) -> Callable[[], Json]:
+        """Sends a request, and returns a function that waits for its result."""
         body, query = _present(body or {}), _present(query or {})
         parameters = urllib.parse.urlencode({name: _text(value) for name, value in query.items()})
         waits = "wait" in body or "wait" in query
-        connection = self._type(self._host, timeout=RESPONSE_SECONDS + (LONGEST_WAIT_SECONDS if waits else 0))
-        try:
-            content = json.dumps(body).encode() if method in ("POST", "PUT") else None
+        content = json.dumps(body).encode() if method in ("POST", "PUT") else None
+        connection = connections.take(self._origin, RESPONSE_SECONDS + (LONGEST_WAIT_SECONDS if waits else 0))
+        with self._closing_on_failure(connection):
             connection.request(method, f"{self._path}/_polyqueue/{path}?{parameters}", content, self._headers)
+        return lambda: self._receive(connection)
+
+    def _receive(self, connection: http.client.HTTPConnection) -> Json:
+        with self._closing_on_failure(connection):
             response = connection.getresponse()
             status, text = response.status, response.read().decode(errors="replace")
-        except (OSError, http.client.HTTPException) as error:
-            raise ConnectionError(
-                f"Cannot reach Polyqueue at {self.url} ({error}). Start the server, or unset POLYQUEUE_URL"
-            ) from None
-        finally:
-            connection.close()
+        connections.keep(self._origin, connection)
         if status < 300:
             return dict(json.loads(text or "{}"))
         try:
@@ -911,6 +922,18 @@ class _Connection:
         if status in (408, 409):
             raise CheckFailed(message)
         raise ValueError(message) if status == 400 else RuntimeError(f"Polyqueue responded with {status}: {message}")
+
+    @contextlib.contextmanager
+    def _closing_on_failure(self, connection: http.client.HTTPConnection) -> Iterator[None]:
+        try:
+            yield
+        except BaseException as error:  # also pytest-timeout's, or Ctrl-C
+            connection.close()
+            if isinstance(error, OSError | http.client.HTTPException):
+                raise ConnectionError(
+                    f"Cannot reach Polyqueue at {self.url} ({error}). Start the server, or unset POLYQUEUE_URL"
+                ) from None
+            raise
 
 
 def _write_oci_config(contents: Json) -> tempfile.TemporaryDirectory[str]:

@@ -3,6 +3,7 @@
 import atexit
 import configparser
 import contextlib
+import copy
 import functools
 import gc
 import os
@@ -146,11 +147,21 @@ def sharing_botocore_models() -> Iterator[None]:
 
 
 def _with_shared_loader() -> dict[str, Any]:
-    session = sys.modules["botocore.session"].get_session()
+    # A copy, as each client makes of its session's, because registering the handlers takes a third of a client's time
+    hooks = copy.copy(_builtin_hooks(tuple(sys.modules["botocore.handlers"].BUILTIN_HANDLERS)))
+    session = sys.modules["botocore.session"].Session(event_hooks=hooks, include_builtin_handlers=False)
     loader = _loader(session.get_config_variable("data_path"))
     loader.search_paths[:] = dict.fromkeys(loader.search_paths)  # boto3 appends its own path for each session
     session.register_component("data_loader", loader)
     return {"botocore_session": session}
+
+
+@functools.cache
+def _builtin_hooks(_handlers: tuple[object, ...]) -> Any:
+    """The argument is the cache's key, because libraries such as moto add handlers when they are imported."""
+    hooks = sys.modules["botocore.hooks"].HierarchicalEmitter()
+    sys.modules["botocore.session"].Session(event_hooks=hooks)
+    return hooks
 
 
 @functools.cache

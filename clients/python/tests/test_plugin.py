@@ -24,6 +24,30 @@ def await_stop(server_log):
         time.sleep(0.02)
 
 
+def test_an_account_is_gone_before_the_next_test_begins(project):
+    project.makepyfile("""
+        import pytest
+
+        earlier = []
+
+        @pytest.fixture(autouse=True)
+        def nothing_is_left():
+            for account in earlier:
+                with pytest.raises(ValueError, match="no SQS queue named orders"):
+                    account.queue_url("orders")
+
+        @pytest.mark.polyqueue(queues="queues.yaml")
+        @pytest.mark.parametrize("time", [1, 2, 3])
+        def test_own(polyqueue, time):
+            earlier.append(polyqueue)
+
+        def test_without_an_account():
+            assert len(earlier) == 3
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=4)
+
+
 def test_an_application_that_connects_when_it_is_imported_shares_an_account_that_is_reset(project, monkeypatch):
     monkeypatch.setenv("AWS_PROFILE", "production")
     monkeypatch.setenv("AWS_ENDPOINT_URL_SQS", "http://127.0.0.1:1")
@@ -72,6 +96,28 @@ def test_boto3_reads_its_models_once_but_gets_the_keys_of_each_test(project):
             assert len(boto3.DEFAULT_SESSION._loader.search_paths) <= 4
         """
     )
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+
+def test_a_new_session_has_the_builtin_handlers_but_none_of_an_earlier_test(project):
+    project.makepyfile("""
+        import boto3, botocore.handlers, pytest
+
+        calls = []
+
+        @pytest.mark.parametrize("expected", [["session"], ["builtin", "session"], ["builtin", "session"]])
+        def test(polyqueue, expected):
+            calls.clear()
+            boto3.setup_default_session()
+            boto3.DEFAULT_SESSION.events.register("before-call.sqs", lambda **_: calls.append("session"))
+
+            boto3.client("sqs").list_queues()
+
+            assert sorted(calls) == expected
+            if "builtin" not in calls:
+                botocore.handlers.BUILTIN_HANDLERS.append(("before-call.sqs", lambda **_: calls.append("builtin")))
+        """)
 
     project.runpytest_subprocess().assert_outcomes(passed=3)
 

@@ -8,6 +8,7 @@ import static dev.polyqueue.junit.FaultSpec.error;
 import static dev.polyqueue.junit.TriggerSpec.handler;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
@@ -120,6 +121,7 @@ final class ExtensionSamples {
         System.out.println("keys afterwards: " + System.getProperty("aws.accessKeyId") + " "
                 + System.getProperty("aws.bearerTokenBedrock"));
         run(SharedByInvocations.class, OwnInInvocations.class, SlowConsumer.class);
+        run(OneAfterAnother.class);
         run(Unrelated.class);
         run(FirstInContext.class, SecondInContext.class);
         run(TriggeredForTheClass.class);
@@ -387,6 +389,28 @@ final class ExtensionSamples {
             assertThat(Starter.sqs.serviceClientConfiguration().endpointOverride())
                     .contains(polyqueue.endpoint());
             sendTheOnlyOrder(Starter.sqs, polyqueue);
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES)
+    static class OneAfterAnother {
+
+        static final Set<Polyqueue> EARLIER = ConcurrentHashMap.newKeySet();
+
+        OneAfterAnother() {
+            nothingIsLeft();
+        }
+
+        @AfterAll
+        static void nothingIsLeft() {
+            EARLIER.forEach(
+                    account -> assertThatIllegalArgumentException().isThrownBy(() -> account.queueUrl("orders")));
+        }
+
+        @RepeatedTest(3)
+        void hasItsQueues(Polyqueue polyqueue) {
+            assertThat(polyqueue.queueUrl("orders")).contains(polyqueue.account());
+            EARLIER.add(polyqueue);
         }
     }
 

@@ -94,6 +94,11 @@ class JUnitExtensionIT {
     }
 
     @Test
+    void anAccountIsGoneBeforeTheNextTestOrAnAfterAllMethodBegins() {
+        assertPassed("OneAfterAnother", 3);
+    }
+
+    @Test
     void theDummyKeysOutlastTheLastTest() {
         assertThat(output).contains("keys afterwards: polyqueue polyqueue");
     }
