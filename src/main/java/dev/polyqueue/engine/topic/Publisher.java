@@ -381,7 +381,7 @@ public final class Publisher {
                         .add(sequence -> sender.writeSequence(push, message, sequence));
             }
             int index = queued;
-            for (SendRequest request : sender.route(queue, message)) {
+            for (SendRequest request : attemptRunner.sends(push, queue, message, result)) {
                 toQueues.add(request);
                 queued += request.messages().size();
             }

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.DeliveryAttempt;
+import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.message.service.SendRequest;
@@ -300,11 +301,7 @@ final class PushAttemptRunner {
                 : cachedTarget(push, key));
         Queue queue = target.queue();
         if (queue != null) {
-            PushSender sender = pushSender(push);
-            Attempts attempts = result.outcome() == Outcome.DEAD_LETTERED ? lastTry(push, result) : Attempts.NONE;
-            List<SendRequest> sends = sender.route(queue, sender.write(push, queue)).stream()
-                    .map(send -> send.after(attempts))
-                    .toList();
+            List<SendRequest> sends = sends(push, queue, pushSender(push).write(push, queue), result);
             return reported(push, result, store.end(attempt.lease(), sends));
         }
         if (result.outcome() == Outcome.DELIVERED) { // the queue has been deleted since the attempt
@@ -313,7 +310,16 @@ final class PushAttemptRunner {
         return settle(attempt, result.dropped(target.refusal()));
     }
 
-    /** The attempts of a failed push's dead letter. */
+    /** The sends that end a push in a queue. A dead letter arrives with the push's last try. */
+    List<SendRequest> sends(Push push, Queue queue, NewMessage message, Result result) {
+        List<SendRequest> sends = pushSender(push).route(queue, message);
+        if (result.outcome() != Outcome.DEAD_LETTERED) {
+            return sends;
+        }
+        Attempts attempts = lastTry(push, result);
+        return sends.stream().map(send -> send.after(attempts)).toList();
+    }
+
     private Attempts lastTry(Push push, Result result) {
         String subscription = "topic %s (subscription %s)"
                 .formatted(push.topic().key().name(), pushSender(push).label(push.subscription()));

@@ -138,6 +138,11 @@ class SnsToolsIT {
                 .contains("was abandoned by topic orders (subscription " + raw + ")", "attributes");
         assertThat(values(tools.get("events?queue=" + nameOf(dead)), "decodedBody"))
                 .containsExactly("order");
+        assertThat(tools.get("queues/" + nameOf(dead) + "/dead-letters?region=" + Sns.REGION)
+                        .at("/kinds/0/cause")
+                        .toString())
+                .contains(
+                        "pushFailed", "Topic orders (subscription " + nameOf(missing) + ") gave up", "does not exist");
     }
 
     @Test
