@@ -587,6 +587,214 @@ paths:
           $ref: "#/components/responses/InvalidRequest"
         "404":
           $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/backlog:
+    get:
+      tags:
+      - Queues
+      summary: "Counts the messages that a pause would hold back, and says when the first one expires"
+      description: Reads all of them.
+      operationId: showBacklog
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "A consumer group or dead-letter group. By default, all consumer groups"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BacklogView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/pause:
+    put:
+      tags:
+      - Queues
+      summary: "Pauses a queue or one of its groups, on all servers"
+      description: "Receives find nothing, long polls wait, and triggers stop. Sends succeed, messages in flight can be settled, and messages still expire. A new pause replaces the previous one, so you can repeat the request."
+      operationId: pauseQueue
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "A consumer group or dead-letter group. By default, all present and future consumer groups, but not their dead letters"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        description: "How long the pause lasts. By default, until it is resumed"
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PauseRequest"
+            examples:
+              hour:
+                value:
+                  duration: 1h
+              untilResumed:
+                value: {}
+              refused:
+                value:
+                  duration: soon
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PauseList"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+    delete:
+      tags:
+      - Queues
+      summary: Ends the pause of a queue or one of its groups
+      description: Succeeds if there is none. Resuming a queue leaves the groups that were paused separately.
+      operationId: resumeQueue
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "A consumer group or dead-letter group. By default, the queue"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PauseList"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+        "409":
+          description: The group cannot be resumed because the whole queue is paused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/activity:
     get:
       tags:
@@ -3061,6 +3269,19 @@ components:
       - name
       - type
       - value
+    BacklogView:
+      type: object
+      properties:
+        messages:
+          type: integer
+          format: int64
+          description: "How many messages there are, in any state. Each consumer group's copy counts"
+        firstExpiry:
+          type: string
+          format: date-time
+          description: "When the first of them expires, on the account's clock; absent if there is none"
+      required:
+      - messages
     BulkResult:
       type: object
       properties:
@@ -3975,6 +4196,40 @@ components:
             $ref: "#/components/schemas/EventView"
       required:
       - history
+    PauseList:
+      type: object
+      properties:
+        pauses:
+          type: array
+          description: All pauses of the queue and its groups that are in force now
+          items:
+            $ref: "#/components/schemas/PauseView"
+      required:
+      - pauses
+    PauseRequest:
+      type: object
+      description: "The end of a pause, at most a year away. Give at most one of the fields."
+      properties:
+        duration:
+          type: string
+          description: "How long it lasts, such as `90s`, `15m` or `1h`"
+        until:
+          type: string
+          description: "When it ends, on the account's clock, such as `2027-01-05T09:00:00Z`. Unlike a duration, it stays the same if you repeat the request"
+    PauseView:
+      type: object
+      description: A pause that is in force.
+      properties:
+        group:
+          type: string
+          description: The key of the paused consumer group or dead-letter group; absent if the whole queue is paused
+        groupName:
+          type: string
+          description: That group's name on the screens
+        until:
+          type: string
+          format: date-time
+          description: "When the pause ends, on the account's clock; absent if it lasts until it is resumed"
     Plan:
       type: object
       description: What applying some files does.
@@ -4138,6 +4393,11 @@ components:
           type: integer
           format: int32
           description: "How many consumer groups the queue has. Each group has its own copy of a message, and the counts include every copy"
+        pauses:
+          type: array
+          description: The pauses of the queue and its groups that are in force
+          items:
+            $ref: "#/components/schemas/PauseView"
         lastHour:
           $ref: "#/components/schemas/Minutes"
           description: Its traffic on this server; absent if it has had none
@@ -4241,6 +4501,7 @@ components:
       - modified
       - name
       - now
+      - pauses
       - receiveWait
       - received
       - region
@@ -4365,6 +4626,11 @@ components:
           type: integer
           format: int32
           description: "How many consumer groups the queue has. Each group has its own copy of a message, and the counts include every copy"
+        pauses:
+          type: array
+          description: The pauses of the queue and its groups that are in force
+          items:
+            $ref: "#/components/schemas/PauseView"
         lastHour:
           $ref: "#/components/schemas/Minutes"
           description: Its traffic on this server; absent if it has had none
@@ -4378,6 +4644,7 @@ components:
       - fifo
       - key
       - name
+      - pauses
       - received
       - region
       - sent
@@ -5301,6 +5568,9 @@ x-operation-order:
 - changeQueue
 - removeQueue
 - emptyQueue
+- showBacklog
+- pauseQueue
+- resumeQueue
 - showActivity
 - startRedrive
 - stopRedrive

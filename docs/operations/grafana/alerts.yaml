@@ -92,12 +92,13 @@ groups:
 
       - alert: PolyqueueDeadLetters
         expr: |
-          sum by (api, account, region, queue) (increase(polyqueue_dead_lettered_messages_total[10m]))
+          max by (api, account, region, queue) (polyqueue_queue_dead_letters)
             * on (api, account, region, queue) group_left (queue_name)
               topk by (api, account, region, queue) (1, last_over_time(polyqueue_queue_info[10m])) > 0
+        keep_firing_for: 2m # across a restart, which leaves a gap in the gauge
         labels: {severity: warning}
         annotations:
-          summary: '{{ $value | humanize }} messages from queue {{ $labels.queue_name }} were dead-lettered'
+          summary: Queue {{ $labels.queue_name }} holds {{ $value | humanize }} dead letters
 
       - alert: PolyqueueLateDeletes
         expr: |

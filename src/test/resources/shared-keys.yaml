@@ -8,6 +8,7 @@ sqs:
   - {id: DELETING_MAPPER, secret: secret, actions: ['*EventSourceMapping', DeleteMessage]}
   - {id: CONSUMING_MAPPER, secret: secret, actions: ['*EventSourceMapping', ReceiveMessage, DeleteMessage]}
   - {id: STRANGER, secret: secret, account: '777777777777'}
+  - {id: LOGGED, secret: secret, actions: [SendMessage]}
 oci:
   - {id: t/owner/f, publicKeyFile: oci.pem}
   - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*]}
@@ -18,4 +19,5 @@ mns:
   - {id: SUBSCRIBER, secret: secret, actions: [Subscribe]}
   - {id: SENDER, secret: secret, queues: [team-*], actions: [Subscribe, SendMessage]}
   - {id: BATCHES, secret: secret, actions: [BatchSendMessage]}
+  - {id: LOGGED, secret: secret}
   - {id: AKID, secret: SECRET}

@@ -77,6 +77,28 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showBacklog:
+    parameters: {queue: {example: peeked}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  pauseQueue:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      hour: {value: {duration: 1h}}
+      untilResumed: {value: {}}
+      refused: {value: {duration: soon}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  resumeQueue:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+      '409':
+        description: The group cannot be resumed because the whole queue is paused
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   showActivity:
     parameters: {queue: {example: peeked}}
     responses:

@@ -5,6 +5,7 @@ import { preview } from './body.js';
 import { ask } from './dialog.js';
 import { copyButton, mark, tags, unseenHead } from './elements.js';
 import { count, messages } from './format.js';
+import { pausedBadge, pausesOf } from './pause.js';
 import { ONCE, pause, Query } from './query.js';
 import { address } from './route.js';
 import { format } from './schema.js';
@@ -132,6 +133,7 @@ export class ConsumerGroups extends Component {
         { class: 'name' },
         a({ class: 'row', href: link({ group: group.name }) }, groupName(group, queue)),
         !group.enabled && span({ class: 'tag' }, 'Disabled'),
+        pausedBadge(pausesOf(queue, group)),
         div(
           small(
             { class: 'address' },

@@ -15,6 +15,7 @@ import { ImportPanel } from './import.js';
 import { MessageList } from './list.js';
 import { MessageGroupsScreen } from './message-groups.js';
 import { MessagePanel } from './message.js';
+import { askToPause, pausedBadge, pauseNotices, pausesOf } from './pause.js';
 import { Query, refreshAll } from './query.js';
 import { ownerOf } from './recipients.js';
 import { address, IMPORT, NEW } from './route.js';
@@ -174,6 +175,9 @@ export class QueueScreen extends Component {
     const { result } = this.state;
     const overview = address({ queue, filters: { view: queue.consumerGroupCount > 1 ? 'groups' : '' } });
     const isMoving = redrive && isRunning(redrive);
+    const place = { api: this.api, queue, clock: this.clock };
+    const part = this.isGroupPage() ? this.group() : undefined;
+    const isPaused = queue.pauses.some(({ group }) => group === part?.name);
     return [
       div(
         { class: 'heading' },
@@ -186,6 +190,7 @@ export class QueueScreen extends Component {
               : name,
             span({ class: 'tag' }, api),
             fifo && span({ class: 'tag' }, 'FIFO'),
+            pausedBadge(part ? pausesOf(queue, part) : queue.pauses, !part),
           ),
           small(
             this.identifiers(queue),
@@ -214,10 +219,12 @@ export class QueueScreen extends Component {
             ),
             (sources.length > 0 || (this.state.hasDeadLetters && !this.group().deadLettersOf)) &&
               button({ type: 'button', disabled: isMoving || visible === 0, onClick: this.redrive }, 'Redrive all'),
+            !isPaused && button({ type: 'button', onClick: () => askToPause(place, part) }, 'Pause'),
             button({ type: 'button', onClick: this.purge }, 'Purge'),
             !this.isGroupPage() && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'),
           ),
       ),
+      pauseNotices(place),
       // The send form gives its own reasons
       queue.dropped > 0 && this.props.route.message !== NEW && h(DroppedNotice, { queue }),
       queue.deletedLate > 0 &&

@@ -3,6 +3,7 @@ import { get, queueFileLink, server } from './api.js';
 import { ociCommand, SERVER, shell, sqsCommand } from './command.js';
 import { copyable, curves, linkList, mark, named, SearchField, staleCountsNotice, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates } from './format.js';
+import { pausedBadge } from './pause.js';
 import { PagedQuery } from './query.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 import { groupWords, sharedStateNames } from './states.js';
@@ -200,6 +201,7 @@ export class QueuesScreen extends Component {
       td(
         { class: 'name' },
         a({ class: 'row', href }, name),
+        pausedBadge(queue.pauses, true),
         isAlarming && named('dead', 'Has dead letters'),
         deadLetters > 0 && span({ class: 'alarm unbroken', title: 'Dead letters' }, mark('dead'), count(deadLetters)),
         dropped > 0 &&

@@ -11,6 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authorization.AuthorizationDecision;
@@ -65,10 +66,26 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
             api.checkAnonymous(api.callType().cast(call));
             return ANONYMOUS;
         }
-        Key<?> key = api.authenticate(api.callType().cast(call));
-        call.authenticated(key);
-        call.request().signedBy(key.name());
-        return key;
+        try {
+            Key<?> key = api.authenticate(api.callType().cast(call));
+            call.authenticated(key);
+            call.request().signedBy(key.name());
+            call.notes().recordKeyId(key.id());
+            return key;
+        } catch (RuntimeException refused) {
+            claimedKeyId(api, call).ifPresent(call.notes()::recordKeyId);
+            throw refused;
+        }
+    }
+
+    /** A client that has swapped its key's ID and secret must not get the secret logged. */
+    private static <C extends ApiCall> Optional<String> claimedKeyId(ApiAuthenticator<C> api, ApiCall call) {
+        try {
+            return Optional.ofNullable(api.claimedKeyId(api.callType().cast(call)))
+                    .filter(id -> !api.keys().hasSecret(id));
+        } catch (RuntimeException _) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.polyqueue.security;
 import dev.polyqueue.platform.dispatch.ApiCall;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyRing;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts an API's authentication to Spring Security. Each API has one such bean. All methods refuse a call by throwing
@@ -19,6 +20,10 @@ public interface ApiAuthenticator<C extends ApiCall> {
 
     /** Verifies the call's signature and returns its key. Called only if keys are required. */
     Key<?> authenticate(C call);
+
+    /** The ID of the key that the call names, whatever its signature. If it names none, returns null or throws. */
+    @Nullable
+    String claimedKeyId(C call);
 
     /** Called instead of {@link #authenticate} if the API is open to everyone. */
     default void checkAnonymous(C call) {}

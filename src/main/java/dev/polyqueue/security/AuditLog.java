@@ -1,5 +1,7 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.task.TaskEndedEvent;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.provisioning.Difference;
@@ -22,9 +24,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -37,7 +41,10 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
 
-/** Logs logins, and changes and exports made outside the queue APIs. No line contains a password or a message. */
+/**
+ * Logs logins, changes and exports made outside the queue APIs, and the ends of tasks. No line contains a password or
+ * a message, apart from the values that a task's filter names.
+ */
 @Component
 public class AuditLog {
 
@@ -51,7 +58,11 @@ public class AuditLog {
 
     private static final Set<String> BODY_FIELDS = Set.of("name", "displayName", "action");
 
+    /** The request attribute with the fields that a controller has {@linkplain #note noted}. */
+    private static final String NOTES = AuditLog.class.getName() + ".notes";
+
     private static final int MAX_VALUE_LENGTH = 400;
+    private static final int MAX_FILTER_CONDITIONS = 50;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
 
     private final UserDirectory users;
@@ -93,17 +104,69 @@ public class AuditLog {
     public void applied(HttpServletRequest request, Step step) {
         String keys = step.differences().stream().map(Difference::key).collect(Collectors.joining(","));
         log.info(
-                "apply user={} address={} action={} object={}{}",
-                safe(Objects.requireNonNullElse(request.getRemoteUser(), "-")),
-                safe(request.getRemoteAddr()),
+                "apply {} action={} object={}{}",
+                caller(request),
                 step.action().name().toLowerCase(Locale.ROOT),
                 safe(step.object()),
                 keys.isEmpty() ? "" : " keys=" + safe(keys));
     }
 
+    /** Adds a field to a request's line, such as the number of messages that it has changed. */
+    public static void note(HttpServletRequest request, String name, Object value) {
+        Object before = Objects.requireNonNullElse(request.getAttribute(NOTES), "");
+        request.setAttribute(NOTES, before + " " + name + "=" + safe(value.toString()));
+    }
+
+    /** Who has sent a request to the console, for {@link #origin}. */
+    public static String caller(HttpServletRequest request) {
+        return caller(request.getRemoteUser(), request.getRemoteAddr());
+    }
+
+    /** @param user a user's or key's name; null on an open server */
+    public static String caller(@Nullable String user, String address) {
+        return "user=" + safe(Objects.requireNonNullElse(user, "-")) + " address=" + safe(address);
+    }
+
+    /**
+     * Describes a request for a task. The task stores this, because it may end on another server.
+     *
+     * @param name the queue's name as people know it
+     * @param parameters the consumer group and the conditions that select the messages
+     */
+    public static String origin(String caller, QueueKey queue, String name, Map<String, String> parameters) {
+        String filter = new TreeMap<>(parameters)
+                .entrySet().stream()
+                        .filter(each -> !PARAMETERS.contains(each.getKey()))
+                        .limit(MAX_FILTER_CONDITIONS)
+                        .map(each -> safe(each.getKey() + "=" + each.getValue()))
+                        .collect(Collectors.joining("&"));
+        String group = parameters.get("group");
+        return "%s queue=%s api=%s account=%s region=%s%s filter=%s"
+                .formatted(
+                        caller,
+                        safe(name),
+                        queue.provider().queueApi(),
+                        safe(queue.account()),
+                        safe(queue.region()),
+                        group == null ? "" : " group=" + safe(group),
+                        filter.isEmpty() ? "all" : filter);
+    }
+
+    @EventListener
+    void taskEnded(TaskEndedEvent task) {
+        log.info(
+                "task {} action={} selected={} count={} status={} id={}",
+                task.origin(),
+                task.action().toLowerCase(Locale.ROOT),
+                task.selected(),
+                task.changed(),
+                task.status().toLowerCase(Locale.ROOT),
+                task.id());
+    }
+
     private static String caller(String name, Authentication login) {
         String address = login.getDetails() instanceof WebAuthenticationDetails web ? web.getRemoteAddress() : "-";
-        return "user=" + safe(name) + " address=" + safe(address);
+        return caller(name, address);
     }
 
     /** The audit filter. It runs between authentication and authorization, so that denied attempts are logged too. */
@@ -118,7 +181,8 @@ public class AuditLog {
         // On an open server, every test would otherwise log its clock changes and resets
         Level level = !mode.isSecured() && AdminRoutes.TEST_TOOLS.matches(request) ? Level.DEBUG : Level.INFO;
         String line = describe(request);
-        IntConsumer write = status -> log.atLevel(level).log("{} status={}", line, status);
+        IntConsumer write = status -> log.atLevel(level)
+                .log("{}{} status={}", line, Objects.requireNonNullElse(request.getAttribute(NOTES), ""), status);
         try {
             chain.doFilter(request, response);
         } catch (AccessDeniedException refused) {
@@ -146,8 +210,7 @@ public class AuditLog {
     private static String describe(HttpServletRequest request) {
         StringJoiner line = new StringJoiner(" ")
                 .add(AdminRoutes.CHANGES.matches(request) ? "change" : "export")
-                .add("user=" + safe(Objects.requireNonNullElse(request.getRemoteUser(), "-")))
-                .add("address=" + safe(request.getRemoteAddr()))
+                .add(caller(request))
                 .add("method=" + safe(request.getMethod()))
                 .add("path="
                         + safe(request.getRequestURI()

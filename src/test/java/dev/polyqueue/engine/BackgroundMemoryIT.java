@@ -74,7 +74,7 @@ class BackgroundMemoryIT {
         MoveTask task;
 
         try (Reservation ignored = memory.reserve(memory.limit())) {
-            task = tasks.start(source, engine.standard(), null, 1).orElseThrow();
+            task = tasks.start(source, engine.standard(), null, 1, "a test").orElseThrow();
             assertThat(server.bean(TaskRunner.class).runRound()).isZero();
             assertThat(engine.counts(source).visible()).isOne();
         }
@@ -102,7 +102,7 @@ class BackgroundMemoryIT {
         Queue target = engine.standard();
         engine.send(source, "x".repeat((int) memory.maxMessageBytes() + 1), "small");
 
-        MoveTask task = tasks.start(source, target, null, 2).orElseThrow();
+        MoveTask task = tasks.start(source, target, null, 2, "a test").orElseThrow();
 
         assertThat(ended(task).failure()).isEqualTo(Failure.TOO_LARGE);
         assertThat(bodies(engine.receive(target, 10))).containsExactly("small");

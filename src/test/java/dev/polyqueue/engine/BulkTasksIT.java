@@ -211,7 +211,7 @@ class BulkTasksIT {
         for (int i = 0; i < 12; i++) {
             engine.send(queue, "0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
         }
-        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null);
+        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null, "a test");
         List<MessagePosition> seen = engine.positions(queue, queue.primary());
         tasks.select(task, seen.subList(0, 50), 0);
         tasks.select(task, List.of(), 0);
@@ -232,7 +232,7 @@ class BulkTasksIT {
     void aTaskRespectsItsRateAndLeavesTheRemainingMessagesWhenCancelled() {
         Queue queue = engine.standard();
         engine.send(queue, "1", "2", "3", "4", "5");
-        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
+        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1, "a test");
         tasks.select(task, engine.positions(queue, queue.primary()), 0);
         tasks.selected(task);
         tasks.start(task.id(), null);

@@ -67,7 +67,7 @@ class MoveTaskIT {
         sendDeadLetter(two, "2");
         assertThat(engine.counts(dead)).isEqualTo(new MessageCounts(2, 0, 0));
 
-        MoveTask task = tasks.start(dead, null, null, 2).orElseThrow();
+        MoveTask task = tasks.start(dead, null, null, 2, "a test").orElseThrow();
 
         assertThat(ended(task)).returns(Status.COMPLETED, MoveTask::status).returns(2L, MoveTask::moved);
         Delivery back = engine.receive(one, 10).get(0);
@@ -85,7 +85,7 @@ class MoveTaskIT {
         for (int i = 0; i < 5; i++) {
             engine.sendFifo(source, "g", "d" + i, "m" + i);
         }
-        MoveTask task = tasks.start(source, target, null, 5).orElseThrow();
+        MoveTask task = tasks.start(source, target, null, 5, "a test").orElseThrow();
         assertThat(ended(task).moved()).isEqualTo(5);
         assertThat(bodies(engine.receive(target, 10))).containsExactly("m0", "m1", "m2", "m3", "m4");
         assertThat(engine.receive(source, 10)).isEmpty();
@@ -96,8 +96,8 @@ class MoveTaskIT {
         Queue source = engine.standard();
         Queue target = engine.standard();
         engine.send(source, "a", "b", "c", "d", "e", "f", "g", "h", "i", "j");
-        MoveTask task = tasks.start(source, target, 1, 10).orElseThrow();
-        assertThat(tasks.start(source, target, 1, 10)).isEmpty();
+        MoveTask task = tasks.start(source, target, 1, 10, "a test").orElseThrow();
+        assertThat(tasks.start(source, target, 1, 10, "a test")).isEmpty();
 
         assertThat(tasks.cancel(task.id())).get().returns(Status.CANCELLING, MoveTask::status);
 
@@ -107,7 +107,7 @@ class MoveTaskIT {
         assertThat(tasks.cancel(task.id())).isEmpty();
         assertThat(engine.counts(source).visible() + engine.counts(target).visible())
                 .isEqualTo(10);
-        assertThat(tasks.start(source, target, null, 1)).isPresent();
+        assertThat(tasks.start(source, target, null, 1, "a test")).isPresent();
     }
 
     @Test
@@ -116,10 +116,10 @@ class MoveTaskIT {
         Queue target = engine.standard();
         engine.send(source, "a");
         engine.queues.delete(target.key());
-        MoveTask task = tasks.start(source, target, null, 1).orElseThrow();
+        MoveTask task = tasks.start(source, target, null, 1, "a test").orElseThrow();
         assertThat(ended(task).failure()).isEqualTo(Failure.DESTINATION_MISSING);
 
-        MoveTask nowhere = tasks.start(source, null, null, 1).orElseThrow();
+        MoveTask nowhere = tasks.start(source, null, null, 1, "a test").orElseThrow();
         assertThat(ended(nowhere).failure()).isEqualTo(Failure.ORIGIN_UNKNOWN);
         assertThat(engine.receive(source, 1)).hasSize(1);
     }
@@ -137,7 +137,7 @@ class MoveTaskIT {
             sendDeadLetter(origin, "2");
             engine.queues.delete(gone.key());
 
-            MoveTask done = ended(tasks.start(dead, null, null, 5).orElseThrow());
+            MoveTask done = ended(tasks.start(dead, null, null, 5, "a test").orElseThrow());
 
             assertThat(done).returns(Status.FAILED, MoveTask::status).returns(2L, MoveTask::moved);
             assertThat(done.failure()).isEqualTo(Failure.ORIGIN_UNKNOWN);
@@ -166,7 +166,7 @@ class MoveTaskIT {
                 sendDeadLetter(before, origin, "1");
                 sendDeadLetter(before, origin, "2");
                 MoveTask task = first.bean(MoveTaskService.class)
-                        .start(dead, null, 1, 2_502)
+                        .start(dead, null, 1, 2_502, "a test")
                         .orElseThrow();
                 origins.put(task, origin);
             }
@@ -198,7 +198,7 @@ class MoveTaskIT {
         assertThat(engine.receive(source, 1)).hasSize(1);
         engine.sendFifo(source, "b", "3", "free");
 
-        MoveTask done = ended(tasks.start(source, target, null, 2).orElseThrow());
+        MoveTask done = ended(tasks.start(source, target, null, 2, "a test").orElseThrow());
 
         assertThat(done).returns(Status.COMPLETED, MoveTask::status).returns(1L, MoveTask::moved);
         assertThat(bodies(engine.receive(target, 10))).containsExactly("free");
@@ -212,7 +212,7 @@ class MoveTaskIT {
         engine.send(source, "a", "b", "c", "d");
         engine.clock.freeze(); // messages are due one by one, as the clock is moved
         try {
-            MoveTask task = tasks.start(source, target, 1, 4).orElseThrow();
+            MoveTask task = tasks.start(source, target, 1, 4, "a test").orElseThrow();
             await().until(() -> engine.counts(target).visible() == 1);
             assertThat(bodies(get(engine.receiving(source, 1, 2_000, 0)))).containsExactly("b");
             engine.clock.advance(Duration.ofSeconds(1));
@@ -236,7 +236,8 @@ class MoveTaskIT {
                 send(source, "a", "b");
                 other.bean(QueueService.class).purge(target.key());
 
-                MoveTask done = ended(tasks.start(source, target, null, 2).orElseThrow());
+                MoveTask done =
+                        ended(tasks.start(source, target, null, 2, "a test").orElseThrow());
 
                 assertThat(done).returns(Status.COMPLETED, MoveTask::status).returns(2L, MoveTask::moved);
                 Queue purged = engine.queues.find(target.key()).orElseThrow();
@@ -255,7 +256,7 @@ class MoveTaskIT {
         try (Connection claim = server.database().connect()) {
             claim.setAutoCommit(false);
             assertThat(lock(claim, origin, "")).isTrue();
-            MoveTask task = tasks.start(dead, null, null, 1).orElseThrow();
+            MoveTask task = tasks.start(dead, null, null, 1, "a test").orElseThrow();
             await().until(server.database()::hasLockWaiter);
 
             await().until(() -> lock(claim, dead, "SKIP LOCKED"));
@@ -280,8 +281,8 @@ class MoveTaskIT {
                 EXECUTE FUNCTION refuse()
                 """.formatted(broken.primary().id()));
 
-        MoveTask stuck = tasks.start(broken, target, null, 1).orElseThrow();
-        MoveTask task = tasks.start(sound, target, null, 1).orElseThrow();
+        MoveTask stuck = tasks.start(broken, target, null, 1, "a test").orElseThrow();
+        MoveTask task = tasks.start(sound, target, null, 1, "a test").orElseThrow();
 
         assertThat(ended(task).status()).isEqualTo(Status.COMPLETED);
         assertThat(bodies(engine.receive(target, 10))).containsExactly("b");
@@ -299,7 +300,7 @@ class MoveTaskIT {
         engine.clock.advance(PlainQueue.SETTINGS.retention());
         engine.send(source, "new");
 
-        MoveTask done = ended(tasks.start(source, target, null, 2).orElseThrow());
+        MoveTask done = ended(tasks.start(source, target, null, 2, "a test").orElseThrow());
 
         assertThat(done).returns(Status.COMPLETED, MoveTask::status).returns(1L, MoveTask::moved);
         assertThat(bodies(engine.receive(target, 10))).containsExactly("new");

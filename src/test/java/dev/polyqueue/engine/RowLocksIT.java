@@ -366,8 +366,9 @@ class RowLocksIT {
             Queue source = engine.standard();
             engine.send(source, "a", "b", "c");
             // The clock is frozen, so at one message a second, the task never ends
-            String id =
-                    tasks.start(source, engine.standard(), 1, 3).orElseThrow().id();
+            String id = tasks.start(source, engine.standard(), 1, 3, "a test")
+                    .orElseThrow()
+                    .id();
 
             assertThat(after("UPDATE move_task SET status = 'COMPLETED'" + ofAccount, () -> tasks.cancel(id)))
                     .isEmpty();
@@ -376,7 +377,7 @@ class RowLocksIT {
         @Test
         void aBulkTaskThatAnotherServerCancelsDoesNotStart() {
             Queue queue = engine.standard();
-            BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, null);
+            BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, null, "a test");
             bulkTasks.selected(task);
 
             assertThat(after(

@@ -191,7 +191,7 @@ class SkipLockedIT {
         MoveTask task;
 
         try (HeldLock other = hold(dead, dead.primary(), first)) {
-            task = moveTasks.start(dead, route.source(), null, 2).orElseThrow();
+            task = moveTasks.start(dead, route.source(), null, 2, "a test").orElseThrow();
 
             await().untilAsserted(() -> assertThat(ids(dead)).containsExactly(first.id()));
             assertThat(ids(route.source())).hasSize(1);
@@ -220,7 +220,8 @@ class SkipLockedIT {
         Queue source = engine.standard();
         engine.send(source, "a", "b", "c");
         // The clock is frozen, so at one message a second, the task never ends
-        MoveTask task = moveTasks.start(source, engine.standard(), 1, 3).orElseThrow();
+        MoveTask task =
+                moveTasks.start(source, engine.standard(), 1, 3, "a test").orElseThrow();
 
         assertSkippedWhileLocked("move_task", task.id());
         moveTasks.cancel(task.id());
@@ -230,7 +231,7 @@ class SkipLockedIT {
     void aBulkTaskThatAnotherServerIsWorkingOnIsSkipped() {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b", "c");
-        BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
+        BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, 1, "a test");
         bulkTasks.select(task, engine.positions(queue, queue.primary()), 0);
         bulkTasks.selected(task);
         bulkTasks.start(task.id(), null);

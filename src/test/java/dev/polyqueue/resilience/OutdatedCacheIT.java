@@ -67,7 +67,7 @@ class OutdatedCacheIT {
     }
 
     /** Stops the second server's jobs, and holds the lock that its handling of notifications needs. */
-    private static void unannounced(Runnable requests) {
+    static void unannounced(Runnable requests) {
         Object refreshLock =
                 AopTestUtils.getUltimateTargetObject(ServerPair.second().bean(QueueService.class));
         ServerPair.second().withoutJobs(() -> {

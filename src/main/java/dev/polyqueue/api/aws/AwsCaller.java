@@ -89,6 +89,11 @@ public final class AwsCaller implements AwsPrincipal {
         return header == null ? null : Limits.checkTraceHeader(header);
     }
 
+    /** The caller's IP address. */
+    public String address() {
+        return CallerAddress.ofClient(call.request());
+    }
+
     /** Tells the engine whether the caller is still waiting. */
     public Caller connection() {
         return call.request();
@@ -115,7 +120,7 @@ public final class AwsCaller implements AwsPrincipal {
     public Map<String, String> requestConditionKeys() {
         Map<String, String> keys = new HashMap<>();
         keys.put("aws:securetransport", Boolean.toString(endpoint().startsWith("https:")));
-        keys.put("aws:sourceip", CallerAddress.ofClient(call.request()));
+        keys.put("aws:sourceip", address());
         keys.computeIfAbsent("aws:referer", key -> call.request().header("Referer"));
         keys.computeIfAbsent("aws:useragent", key -> call.request().header("User-Agent"));
         return keys;

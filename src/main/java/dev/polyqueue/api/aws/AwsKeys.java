@@ -48,6 +48,11 @@ public final class AwsKeys implements KeyFormat<SigningSecret> {
     }
 
     @Override
+    public boolean isSecret(SigningSecret secret, String text) {
+        return secret.is(text);
+    }
+
+    @Override
     public String accountRule() {
         return "12 digits";
     }

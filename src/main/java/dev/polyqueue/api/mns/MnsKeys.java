@@ -4,6 +4,8 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
 import dev.polyqueue.security.keys.KeySetting;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -59,6 +61,11 @@ public final class MnsKeys implements KeyFormat<String> {
     @Override
     public Provider provider() {
         return Provider.ALIBABA;
+    }
+
+    @Override
+    public boolean isSecret(String secret, String text) {
+        return MessageDigest.isEqual(text.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

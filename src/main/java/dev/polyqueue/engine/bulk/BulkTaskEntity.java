@@ -3,6 +3,7 @@ package dev.polyqueue.engine.bulk;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.task.Task;
+import dev.polyqueue.engine.task.TaskEndedEvent;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
@@ -12,6 +13,7 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -46,11 +48,13 @@ class BulkTaskEntity implements Task {
     private long done;
     private long changed;
     private long withoutSource;
+    private String origin;
 
     protected BulkTaskEntity() {}
 
     /** A task whose messages are selected next. */
-    BulkTaskEntity(Selection selection, Integer perSecond, Instant now) {
+    BulkTaskEntity(Selection selection, Integer perSecond, String origin, Instant now) {
+        this.origin = origin;
         this.id = UUID.randomUUID().toString();
         this.queueId = selection.queue().id();
         this.queueKey = selection.queue().key();
@@ -103,6 +107,15 @@ class BulkTaskEntity implements Task {
     @Override
     public long changedMessages() {
         return done;
+    }
+
+    @Override
+    public Optional<TaskEndedEvent> outcome() {
+        return switch (status) {
+            case SELECTING, SELECTED, RUNNING -> Optional.empty();
+            case CANCELLED, COMPLETED, FAILED ->
+                Optional.of(new TaskEndedEvent(id, origin, action.name(), status.name(), done, selected));
+        };
     }
 
     BulkTask toBulkTask() {

@@ -87,13 +87,16 @@ public class BulkTaskService {
      * Creates a task whose messages are selected next.
      *
      * @param perSecond maximum number of messages per second, or null for no limit
+     * @param origin see {@link dev.polyqueue.engine.task.TaskEndedEvent}
      * @throws QueueNotFoundException if the queue was deleted meanwhile
      */
     @Transactional
-    public BulkTask create(Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond) {
+    public BulkTask create(
+            Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond, String origin) {
         try {
             return repository
-                    .saveAndFlush(new BulkTaskEntity(new Selection(queue, consumerGroup, action), perSecond, now()))
+                    .saveAndFlush(
+                            new BulkTaskEntity(new Selection(queue, consumerGroup, action), perSecond, origin, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException deleted) {
             throw new QueueNotFoundException();
@@ -140,10 +143,13 @@ public class BulkTaskService {
     /** Stops a task. Completed steps are not undone. */
     @Transactional
     public void cancel(String id) {
-        change(
-                id,
-                Set.of(Status.SELECTING, Status.SELECTED, Status.RUNNING),
-                entity -> entity.enter(Status.CANCELLED, now()));
+        change(id, Set.of(Status.SELECTING, Status.SELECTED, Status.RUNNING), entity -> {
+            boolean wasRunning = entity.toBulkTask().status() == Status.RUNNING;
+            entity.enter(Status.CANCELLED, now());
+            if (wasRunning) {
+                runner.announceIfEnded(entity);
+            }
+        });
     }
 
     /** Changes a task if it is in one of the given states; returns whether it was. */

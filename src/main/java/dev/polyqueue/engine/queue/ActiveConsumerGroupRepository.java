@@ -14,9 +14,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * Maintains {@code active_consumer_group}, a copy of each queue's version and consumer group IDs that is stored next to
- * its messages. Statements on messages read this copy because, on Citus, the {@code queue} table is on another node.
- * Every change to a queue must call {@link #activate} or {@link #deactivate} in the same transaction.
+ * Maintains {@code active_consumer_group}, a copy of each queue's version, consumer group IDs and pauses, stored next
+ * to its messages. Statements on messages read this copy because, on Citus, the {@code queue} table is on another
+ * node. Every change to a queue must call {@link #activate} or {@link #deactivate} in the same transaction.
  */
 @Repository
 public class ActiveConsumerGroupRepository {
@@ -27,9 +27,11 @@ public class ActiveConsumerGroupRepository {
 
     /** Stores the queue's version for each of its consumer groups. Locks the rows in ID order to avoid deadlocks. */
     private static final String UPSERT = """
-            INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id)
-            SELECT :queueId, :queueVersion, id FROM unnest(:consumerGroupId::int4[]) AS consumer_group(id) ORDER BY id
-            ON CONFLICT (queue_id, consumer_group_id) DO UPDATE SET queue_version = EXCLUDED.queue_version
+            INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id, paused_until)
+            SELECT :queueId, :queueVersion, id, paused_until
+            FROM unnest(:consumerGroupId::int4[], :pausedUntil::int8[]) AS consumer_group(id, paused_until) ORDER BY id
+            ON CONFLICT (queue_id, consumer_group_id) DO UPDATE
+              SET queue_version = EXCLUDED.queue_version, paused_until = EXCLUDED.paused_until
             """;
 
     /** Deletes the rows of several queues. The subquery locks them in ID order, to avoid deadlocks. */
@@ -48,8 +50,8 @@ public class ActiveConsumerGroupRepository {
             """;
 
     private static final String INSERT = """
-            INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id)
-            VALUES (:rowQueueId, unnest(:queueVersion::int8[]), unnest(:consumerGroupId::int4[]))
+            INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id, paused_until)
+            VALUES (:rowQueueId, unnest(:queueVersion::int8[]), unnest(:consumerGroupId::int4[]), DEFAULT)
             """;
 
     /**
@@ -91,6 +93,7 @@ public class ActiveConsumerGroupRepository {
                 .param("queueId", queue.id())
                 .param("queueVersion", queue.version())
                 .param("consumerGroupId", ints(queue.allConsumerGroups(), ConsumerGroup::id))
+                .param("pausedUntil", longs(queue.allConsumerGroups(), queue::pausedUntil))
                 .update();
     }
 
@@ -99,7 +102,7 @@ public class ActiveConsumerGroupRepository {
         deleteOthers(queueId, new int[0]);
     }
 
-    /** Like {@link #activate}, for many queues whose consumer groups this transaction has replaced with SQL. */
+    /** Like {@link #activate}, for many queues that this transaction has purged and resumed with SQL. */
     public void activateAll(Set<Long> queueIds) {
         if (queueIds.isEmpty()) {
             return;

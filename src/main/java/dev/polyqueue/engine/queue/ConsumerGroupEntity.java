@@ -35,6 +35,7 @@ class ConsumerGroupEntity {
     private boolean enabled;
     private String filter;
     private Integer maxReceiveCount;
+    private long pausedUntil;
 
     @Convert(converter = JsonMapConverter.class)
     @ColumnTransformer(write = "?::jsonb")
@@ -68,6 +69,14 @@ class ConsumerGroupEntity {
 
     String name() {
         return name;
+    }
+
+    long pausedUntil() {
+        return pausedUntil;
+    }
+
+    void pauseUntil(long time) {
+        pausedUntil = time;
     }
 
     final void define(ConsumerGroupDefinition definition, Instant now) {

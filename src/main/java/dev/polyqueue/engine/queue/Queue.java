@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param createdAt epoch milliseconds
  * @param modifiedAt when the definition last changed, in epoch milliseconds
  * @param version increases with every change; a restore can take it back
+ * @param pauses at most one for the queue and one for each group. They may have ended
  */
 public record Queue(
         long id,
@@ -28,12 +29,27 @@ public record Queue(
         List<ConsumerGroup> allConsumerGroups,
         long createdAt,
         long modifiedAt,
-        long version) {
+        long version,
+        List<Pause> pauses) {
 
     private static final int MAX_OUTLINE_CHARS = 1_024;
 
     public Queue {
         allConsumerGroups = List.copyOf(allConsumerGroups);
+        pauses = List.copyOf(pauses);
+    }
+
+    /** A queue without pauses. */
+    public Queue(
+            long id,
+            QueueKey key,
+            QueueKind kind,
+            QueueDefinition definition,
+            List<ConsumerGroup> allConsumerGroups,
+            long createdAt,
+            long modifiedAt,
+            long version) {
+        this(id, key, kind, definition, allConsumerGroups, createdAt, modifiedAt, version, List.of());
     }
 
     /** A copy for overviews of many queues. It and its groups lack tags and long attributes, such as policies. */
@@ -41,7 +57,7 @@ public record Queue(
         QueueDefinition outline = new QueueDefinition(settings(), withoutLong(definition.attributes()), Map.of());
         List<ConsumerGroup> groups =
                 allConsumerGroups.stream().map(Queue::outlineOf).toList();
-        return new Queue(id, key, kind, outline, groups, createdAt, modifiedAt, version);
+        return new Queue(id, key, kind, outline, groups, createdAt, modifiedAt, version, pauses);
     }
 
     private static ConsumerGroup outlineOf(ConsumerGroup group) {
@@ -110,6 +126,27 @@ public record Queue(
         return allConsumerGroups.stream()
                 .filter(candidate -> consumerGroup.name().equals(candidate.deadLettersOf()))
                 .findFirst();
+    }
+
+    /** When the last pause that covers a group ends or has ended; {@link Pause#NONE} if there is none. */
+    public long pausedUntil(ConsumerGroup group) {
+        long until = Pause.NONE;
+        for (Pause pause : pauses) {
+            if (pause.covers(group)) {
+                until = Math.max(until, pause.until());
+            }
+        }
+        return until;
+    }
+
+    /** The pauses that have not ended by the given time on the account's clock. */
+    public List<Pause> pausesAt(long now) {
+        return pauses.stream().filter(pause -> pause.until() > now).toList();
+    }
+
+    /** Whether a pause is the whole queue's. That of its only consumer group comes to the same. */
+    public boolean isWhollyPausedBy(Pause pause) {
+        return consumerGroups().stream().allMatch(pause::covers);
     }
 
     /** When its messages become dead letters. */

@@ -25,8 +25,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.OnDelete;
 import org.hibernate.annotations.OnDeleteAction;
@@ -85,6 +88,7 @@ class QueueEntity {
 
     private Instant createdAt;
     private Instant modifiedAt;
+    private long pausedUntil;
 
     /**
      * A send compares this with the version of its cached queue. It is not a {@code @Version}, because it must also
@@ -154,6 +158,29 @@ class QueueEntity {
                 .orElseThrow(() -> new IllegalArgumentException("no consumer group " + name));
     }
 
+    /** Replaces all pauses. Clients must not notice, so the time of the last change stays. */
+    void pause(List<Pause> pauses) {
+        pausedUntil = endOf(pauses, null);
+        consumerGroups.forEach(group -> group.pauseUntil(endOf(pauses, group.name())));
+    }
+
+    private static long endOf(List<Pause> pauses, String consumerGroup) {
+        return pauses.stream()
+                .filter(pause -> Objects.equals(pause.consumerGroup(), consumerGroup))
+                .mapToLong(Pause::until)
+                .max()
+                .orElse(Pause.NONE);
+    }
+
+    private List<Pause> pauses() {
+        Stream<Pause> ofGroups = consumerGroups.stream()
+                .map(group -> new Pause(group.name(), group.pausedUntil()))
+                .sorted(Comparator.comparing(Pause::consumerGroup));
+        return Stream.concat(Stream.of(new Pause(null, pausedUntil)), ofGroups)
+                .filter(pause -> pause.until() != Pause.NONE)
+                .toList();
+    }
+
     /**
      * Raises the version, which makes the cached copies on all servers outdated. Versions follow the time, so that a
      * restored database does not reuse one that a server still remembers.
@@ -186,6 +213,7 @@ class QueueEntity {
                         .toList(),
                 createdAt.toEpochMilli(),
                 modifiedAt.toEpochMilli(),
-                version);
+                version,
+                pauses());
     }
 }

@@ -189,6 +189,17 @@ public class QueueService {
         return after;
     }
 
+    /** Replaces a queue's pauses with those that the function makes of its current state; empty if it is gone. */
+    @Transactional
+    Optional<Queue> changePauses(QueueKey key, Function<Queue, List<Pause>> change) {
+        return lockForChange(key).map(entity -> {
+            entity.pause(change.apply(entity.toQueue()));
+            Queue after = save(entity);
+            afterCommit(listener -> listener.changed(after));
+            return after;
+        });
+    }
+
     /** Deletes the queue with its messages and fails its waiting receives; false if it did not exist. */
     @Transactional
     public boolean delete(QueueKey key) {
@@ -224,6 +235,7 @@ public class QueueService {
             remove(entity, before, consumerGroups);
             repository.flush(); // otherwise Hibernate inserts first, while the names are still taken
             consumerGroups.forEach(entity::addEmpty);
+            entity.pause(before.pauses());
             return saveWithNewConsumerGroups(entity, before);
         });
     }

@@ -5,6 +5,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.task.Task;
+import dev.polyqueue.engine.task.TaskEndedEvent;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
@@ -14,6 +15,7 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -44,6 +46,7 @@ class MoveTaskEntity implements Task {
     private Instant startedAt;
     private long moved;
     private long toMove;
+    private String origin;
     private String passedMessageGroup = "";
     private long passedVisibleAt;
     private long passedId;
@@ -51,7 +54,8 @@ class MoveTaskEntity implements Task {
     protected MoveTaskEntity() {}
 
     /** A running task. The parameters are those of {@link MoveTask}. */
-    MoveTaskEntity(Queue source, String destination, Integer perSecond, long toMove, Instant now) {
+    MoveTaskEntity(Queue source, String destination, Integer perSecond, long toMove, String origin, Instant now) {
+        this.origin = origin;
         this.id = UUID.randomUUID().toString();
         this.queueId = source.id();
         this.source = source.key();
@@ -104,6 +108,13 @@ class MoveTaskEntity implements Task {
     @Override
     public long changedMessages() {
         return moved;
+    }
+
+    @Override
+    public Optional<TaskEndedEvent> outcome() {
+        return MoveTaskRepository.ACTIVE.contains(status)
+                ? Optional.empty()
+                : Optional.of(new TaskEndedEvent(id, origin, "REDRIVE", status.name(), moved, toMove));
     }
 
     MoveTask toMoveTask() {

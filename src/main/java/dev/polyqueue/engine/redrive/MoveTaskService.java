@@ -30,17 +30,18 @@ public class MoveTaskService {
      * @param destination null to return each message to the queue that it was dead-lettered from
      * @param perSecond maximum number of messages per second, or null to let the service decide
      * @param toMove how many messages are visible now
+     * @param origin see {@link dev.polyqueue.engine.task.TaskEndedEvent}
      */
     @Transactional
     public Optional<MoveTask> start(
-            Queue source, @Nullable Queue destination, @Nullable Integer perSecond, long toMove) {
+            Queue source, @Nullable Queue destination, @Nullable Integer perSecond, long toMove, String origin) {
         if (repository.existsByQueueIdAndStatusIn(source.id(), MoveTaskRepository.ACTIVE)) {
             return Optional.empty();
         }
         String name = destination == null ? null : destination.key().name();
         Instant now = Instant.ofEpochMilli(clocks.now(source.account()));
         return Optional.of(repository
-                .save(new MoveTaskEntity(source, name, perSecond, toMove, now))
+                .save(new MoveTaskEntity(source, name, perSecond, toMove, origin, now))
                 .toMoveTask());
     }
 

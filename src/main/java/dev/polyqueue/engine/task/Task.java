@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.task;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A stored task, as far as {@link TaskRunner} needs to know it. */
@@ -14,4 +15,7 @@ public interface Task {
 
     /** The number of messages changed so far, which is what the rate limits. */
     long changedMessages();
+
+    /** How it has ended; empty while it is active. */
+    Optional<TaskEndedEvent> outcome();
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 import org.springframework.util.ErrorHandler;
@@ -42,6 +43,7 @@ public class TaskRunner {
     private final ReceiverRegistry receivers;
     private final ClockRegistry clocks;
     private final ErrorHandler failures;
+    private final ApplicationEventPublisher events;
     private final TaskRateLimiter rates = new TaskRateLimiter(System::nanoTime);
 
     /** The {@link System#nanoTime} until which each failed task is skipped. */
@@ -54,13 +56,15 @@ public class TaskRunner {
             QueueCache queues,
             ReceiverRegistry receivers,
             ClockRegistry clocks,
-            ErrorHandler failures) {
+            ErrorHandler failures,
+            ApplicationEventPublisher events) {
         this.handlers = handlers;
         this.transactions = transactions;
         this.queues = queues;
         this.receivers = receivers;
         this.clocks = clocks;
         this.failures = failures;
+        this.events = events;
     }
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
@@ -116,7 +120,15 @@ public class TaskRunner {
         if (receivers.isPaused(task.account())) {
             return false;
         }
-        return handler.step(task, rates.allowance(id, task.changedMessages(), task.perSecond(), now), now, context);
+        long allowance = rates.allowance(id, task.changedMessages(), task.perSecond(), now);
+        boolean progressed = handler.step(task, allowance, now, context);
+        announceIfEnded(task);
+        return progressed;
+    }
+
+    /** Publishes a task's end after the commit. The current transaction must have locked it while it was running. */
+    public void announceIfEnded(Task task) {
+        task.outcome().ifPresent(ended -> TransactionRunner.afterCommit(() -> events.publishEvent(ended)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.queue.PauseService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -20,13 +21,16 @@ public class AccountClockService {
     private final AccountClockRepository repository;
     private final ClockRegistry clocks;
     private final SavedClockTracker tracker;
+    private final PauseService pauses;
     private final List<PendingWork> pendingWork;
 
     AccountClockService(
             AccountClockRepository repository,
             ClockRegistry clocks,
             SavedClockTracker tracker,
+            PauseService pauses,
             List<PendingWork> pendingWork) {
+        this.pauses = pauses;
         this.tracker = tracker;
         this.repository = repository;
         this.clocks = clocks;
@@ -65,7 +69,7 @@ public class AccountClockService {
 
     /**
      * Deletes the saved clock of an account that has returned to real time, and adjusts its stored times. Visible
-     * messages stay visible; delays, visibility timeouts and deduplication intervals keep their remaining time.
+     * messages stay visible; delays, visibility timeouts, pauses and deduplication intervals keep their remaining time.
      *
      * @param leadMillis how far this server's clock was ahead; if not positive, the saved clock's lead is used
      */
@@ -77,6 +81,7 @@ public class AccountClockService {
         long lead = leadMillis > 0 ? leadMillis : saved;
         if (lead > 0) {
             pendingWork.forEach(work -> work.finish(account));
+            pauses.moveBack(account, now, lead); // locks the queues before their messages, as a send does
             repository.moveBack(account, now, lead);
         }
     }

@@ -55,12 +55,14 @@ class AccountRepository {
             INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
             SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
-            UPDATE consumer_group SET consumer_group_id = nextval('consumer_group_number')
+            UPDATE consumer_group SET consumer_group_id = nextval('consumer_group_number'), paused_until = 0
             WHERE queue_id IN (SELECT id FROM queue WHERE account = :account)
             """;
 
-    private static final String RAISE_VERSIONS =
-            "UPDATE queue SET version = greatest(version + 1, :since) WHERE account = :account RETURNING id";
+    private static final String RAISE_VERSIONS = """
+            UPDATE queue SET version = greatest(version + 1, :since), paused_until = 0
+            WHERE account = :account RETURNING id
+            """;
 
     private static final String DELETE_BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
 
@@ -130,8 +132,8 @@ class AccountRepository {
     }
 
     /**
-     * Deletes all messages, deduplication IDs, pushes and tasks of an account, and the functions that tests have
-     * attached.
+     * Deletes all messages, deduplication IDs, pushes, tasks and pauses of an account, and the functions that tests
+     * have attached.
      */
     void purge(String account) {
         long since = clocks.service().now();

@@ -97,7 +97,7 @@ public final class ApiResponder {
             Object error = Objects.requireNonNull(advices.get(call.api())).handle(cause, call);
             ApiResponse response = render(call, error, null);
             if (call.notes().faultId() == null) {
-                observer.failed(observed(call, response), cause);
+                observer.failed(observed(call, response), call.notes().keyId(), cause);
             } else {
                 observer.responded(observed(call, response)); // no warning for an injected fault
             }

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.dispatch;
 
 import org.jspecify.annotations.Nullable;
 
-/** Facts about a call that only the request journal, injected faults and traces need. Any thread may use them. */
+/** Facts about a call that only the request journal, injected faults, logs and traces need. Thread-safe. */
 public final class CallNotes {
 
     private final CallEntries entries = new CallEntries();
@@ -11,6 +11,7 @@ public final class CallNotes {
     private volatile @Nullable String queueRegion;
     private volatile @Nullable String destination;
     private volatile @Nullable String faultId;
+    private volatile @Nullable String keyId;
 
     CallNotes() {}
 
@@ -68,6 +69,16 @@ public final class CallNotes {
     /** The ID of the fault that a test has injected into this call, or null. */
     public @Nullable String faultId() {
         return faultId;
+    }
+
+    /** Records the key that the caller has named, for the log of a refusal. It need not be verified. */
+    public void recordKeyId(String id) {
+        keyId = id;
+    }
+
+    @Nullable
+    String keyId() {
+        return keyId;
     }
 
     public CallEntries entries() {

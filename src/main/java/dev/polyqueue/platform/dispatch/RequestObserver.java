@@ -59,7 +59,7 @@ final class RequestObserver implements MeterBinder {
     }
 
     /** Like {@link #responded}, and logs the failure if the caller was denied access. */
-    void failed(ObservedRequest request, Throwable failure) {
+    void failed(ObservedRequest request, @Nullable String keyId, Throwable failure) {
         Outcome outcome = failure instanceof ApiError error && error.deniesAccess()
                 ? Outcome.DENIED
                 : Outcome.of(request.status());
@@ -70,6 +70,7 @@ final class RequestObserver implements MeterBinder {
                     .refused(
                             request.action(),
                             CallerAddress.ofClient(request.request()),
+                            keyId,
                             String.valueOf(failure.getMessage()));
         }
     }

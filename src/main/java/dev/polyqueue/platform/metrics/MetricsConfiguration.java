@@ -3,8 +3,11 @@ package dev.polyqueue.platform.metrics;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.engine.message.search.QueueDepths;
+import dev.polyqueue.engine.queue.PauseService;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatistics.XminHolder;
@@ -53,12 +56,16 @@ class MetricsConfiguration {
     QueueCollector queueCollector(
             MessageEventCounter eventCounter,
             DepthCache depths,
+            QueueDepths source,
+            ObjectProvider<PauseService> pauses,
+            ClockRegistry clocks,
             Settings settings,
             ObjectProvider<QueueService> queues,
             ObjectProvider<DisplayNameResolver> names,
             PrometheusRegistry registry) {
         QueueCollector collector = new QueueCollector(
                 depths,
+                new QueueStateReader(source, pauses::getObject, clocks),
                 settings.refresh(),
                 new ReportedQueues(eventCounter, settings.queues()),
                 new QueueNameCache(queues::getObject, names::getObject));

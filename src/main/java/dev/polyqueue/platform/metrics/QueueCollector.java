@@ -4,6 +4,7 @@ import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.metrics.QueueStateReader.States;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -23,16 +24,21 @@ final class QueueCollector implements MultiCollector {
 
     private static final String QUEUE_NAME = "queue_name";
 
-    private final ScrapeQuery<DepthCache.Snapshot> depths;
+    private final ScrapeQuery<States> depths;
     private final ReportedQueues reported;
     private final QueueNameCache names;
     private long lastNumber;
 
     /** @param refresh the minimum time between two counts */
-    QueueCollector(DepthCache depths, Duration refresh, ReportedQueues reported, QueueNameCache names) {
+    QueueCollector(
+            DepthCache depths,
+            QueueStateReader states,
+            Duration refresh,
+            ReportedQueues reported,
+            QueueNameCache names) {
         this.reported = reported;
         this.names = names;
-        this.depths = new ScrapeQuery<>(() -> count(depths, refresh), Duration.ZERO);
+        this.depths = new ScrapeQuery<>(() -> count(depths, refresh).flatMap(states::read), Duration.ZERO);
     }
 
     /** Looks up the names too, so that one timeout covers everything that reads the database. */
@@ -56,11 +62,11 @@ final class QueueCollector implements MultiCollector {
         return report(depths.get()); // waits outside the lock, or the waits of concurrent scrapes would add up
     }
 
-    private synchronized MetricSnapshots report(Optional<DepthCache.Snapshot> snapshot) {
+    private synchronized MetricSnapshots report(Optional<States> snapshot) {
         QueueSeries series = new QueueSeries();
-        snapshot.ifPresent(counted -> {
-            addDepths(series, counted);
-            addMoves(series, counted);
+        snapshot.ifPresent(states -> {
+            addDepths(series, states);
+            addMoves(series, states.counted());
         });
         reported.withOwnSeries().forEach((id, key) -> {
             series.events(labels(key), reported.counts(id));
@@ -77,17 +83,25 @@ final class QueueCollector implements MultiCollector {
         return QueueSeries.NAMES;
     }
 
-    private void addDepths(QueueSeries series, DepthCache.Snapshot counted) {
+    private void addDepths(QueueSeries series, States states) {
+        DepthCache.Snapshot counted = states.counted();
+        long otherDeadLetters = 0;
+        long othersPaused = 0;
         Depth others = new Depth(0, new QueueKey(Provider.AWS, "", "", OTHERS), 0, 0, 0, 0, 0, 0, -1);
         for (Depth depth : counted.depths()) {
+            int paused = states.isPaused(depth) ? 1 : 0;
             if (reported.hasOwnSeries(depth.queueId())) {
                 series.depth(labels(depth.key()), depth, counted.at());
-                addConsumerGroups(series, depth, counted.at());
+                series.state(labels(depth.key()), states.deadLetters(depth), paused);
+                addConsumerGroups(series, depth, states);
             } else {
                 others = others.plus(depth);
+                otherDeadLetters += states.deadLetters(depth);
+                othersPaused += paused;
             }
         }
         series.depth(labels("", "", "", OTHERS), others, counted.at());
+        series.state(labels("", "", "", OTHERS), otherDeadLetters, othersPaused);
         for (Provider provider : Provider.values()) {
             long queues = counted.depths().stream()
                     .filter(depth -> depth.key().provider() == provider)
@@ -96,13 +110,13 @@ final class QueueCollector implements MultiCollector {
         }
     }
 
-    private void addConsumerGroups(QueueSeries series, Depth queue, long now) {
+    private void addConsumerGroups(QueueSeries series, Depth queue, States states) {
         names.of(queue.key()).consumerGroups().forEach((group, name) -> {
             Depth depth = queue.byConsumerGroup().get(group);
             if (depth != null) { // or it is newer than the count
                 Labels labels =
                         namedLabels(queue.key()).add("consumer_group", group).add("consumer_group_name", name);
-                series.consumerGroup(labels, depth, now);
+                series.consumerGroup(labels, depth, states.counted().at(), states.isPaused(queue, group));
             }
         });
     }

@@ -16,16 +16,31 @@ final class QueueSeries {
     private static final String MESSAGES = "polyqueue_queue_messages";
     private static final String AGE = "polyqueue_queue_oldest_message_age_seconds";
     private static final String NOISY = "polyqueue_queue_noisy_message_groups";
+    private static final String DEAD_LETTERS = "polyqueue_queue_dead_letters";
+    private static final String PAUSED = "polyqueue_queue_paused";
     private static final String INFO = "polyqueue_queue";
     private static final String GROUP_MESSAGES = "polyqueue_consumer_group_messages";
     private static final String GROUP_AGE = "polyqueue_consumer_group_oldest_message_age_seconds";
+    private static final String GROUP_PAUSED = "polyqueue_consumer_group_paused";
     private static final String QUEUES = "polyqueue_queues";
     private static final String MOVED = "polyqueue_move_task_moved_messages";
     private static final String TO_MOVE = "polyqueue_move_task_messages";
 
     /** The names of all metrics, without the suffix that Prometheus adds to counters and to info metrics. */
     static final List<String> NAMES = Stream.concat(
-                    Stream.of(MESSAGES, AGE, NOISY, INFO, GROUP_MESSAGES, GROUP_AGE, QUEUES, MOVED, TO_MOVE),
+                    Stream.of(
+                            MESSAGES,
+                            AGE,
+                            NOISY,
+                            DEAD_LETTERS,
+                            PAUSED,
+                            INFO,
+                            GROUP_MESSAGES,
+                            GROUP_AGE,
+                            GROUP_PAUSED,
+                            QUEUES,
+                            MOVED,
+                            TO_MOVE),
                     Stream.of(Event.values()).map(QueueSeries::name))
             .toList();
 
@@ -36,11 +51,15 @@ final class QueueSeries {
             gauge(AGE, "time since the oldest message in the queue was sent, 0 if the queue is empty");
     private final GaugeSnapshot.Builder noisy =
             gauge(NOISY, "noisy message groups in a fair queue, whose messages are delivered last");
+    private final GaugeSnapshot.Builder deadLetters = gauge(DEAD_LETTERS, "dead letters that the queue holds");
+    private final GaugeSnapshot.Builder paused = gauge(PAUSED, "1 if the queue or one of its groups is paused");
     private final InfoSnapshot.Builder info = InfoSnapshot.builder().name(INFO).help("the queue's display name");
     private final GaugeSnapshot.Builder groupMessages =
             gauge(GROUP_MESSAGES, "messages in the consumer group, by state");
     private final GaugeSnapshot.Builder groupAges =
             gauge(GROUP_AGE, "time since the consumer group's oldest message was sent, without dead letters");
+    private final GaugeSnapshot.Builder groupPaused =
+            gauge(GROUP_PAUSED, "1 if the consumer group or its queue is paused");
     private final GaugeSnapshot.Builder queues = gauge(QUEUES, "number of queues");
     private final GaugeSnapshot.Builder moved =
             gauge(MOVED, "messages that the running move tasks have moved out of the queue so far");
@@ -68,7 +87,13 @@ final class QueueSeries {
         add(noisy, queue, depth.noisyMessageGroups());
     }
 
-    void consumerGroup(Labels group, Depth depth, long now) {
+    void state(Labels queue, long heldDeadLetters, long pausedQueues) {
+        add(deadLetters, queue, heldDeadLetters);
+        add(paused, queue, pausedQueues);
+    }
+
+    void consumerGroup(Labels group, Depth depth, long now, boolean isPaused) {
+        add(groupPaused, group, isPaused ? 1 : 0);
         addStates(groupMessages, group, depth);
         add(groupAges, group, age(depth, now));
     }
@@ -110,7 +135,18 @@ final class QueueSeries {
 
     MetricSnapshots snapshots() {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
-        Stream.of(messages, ages, noisy, groupMessages, groupAges, queues, moved, toMove)
+        Stream.of(
+                        messages,
+                        ages,
+                        noisy,
+                        deadLetters,
+                        paused,
+                        groupMessages,
+                        groupAges,
+                        groupPaused,
+                        queues,
+                        moved,
+                        toMove)
                 .forEach(gauge -> all.metricSnapshot(gauge.build()));
         all.metricSnapshot(info.build());
         events.forEach(counter -> all.metricSnapshot(counter.build()));

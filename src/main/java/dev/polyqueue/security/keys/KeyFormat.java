@@ -41,6 +41,11 @@ public interface KeyFormat<S> {
      */
     S secret(String what, String text);
 
+    /** Whether a text is this secret, in constant time. Always false for a public key. */
+    default boolean isSecret(S secret, String text) {
+        return false;
+    }
+
     /** The account format for error messages, such as {@code 12 digits}; null if callers have no accounts. */
     default @Nullable String accountRule() {
         return null;

@@ -54,6 +54,11 @@ public final class KeyRing<S> {
         return current.get(id);
     }
 
+    /** Whether a text is the secret of any key. */
+    public boolean hasSecret(String text) {
+        return current.values().stream().anyMatch(key -> format.isSecret(key.secret(), text));
+    }
+
     KeyFormat<S> format() {
         return format;
     }

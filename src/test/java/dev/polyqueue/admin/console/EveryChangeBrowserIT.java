@@ -66,6 +66,16 @@ class EveryChangeBrowserIT {
                     pages.press("Edit");
                     pages.fill("Visibility timeout", "77");
                 }),
+                walk("pause a queue", "Pause", () -> {
+                    openOrders("");
+                    pages.press("Pause");
+                    pages.seeText("The only message expires");
+                }),
+                walk("resume a queue", "Resume", () -> {
+                    client.createQueue("orders");
+                    client.change("PUT", "/orders/pause", "{}");
+                    open(client.pathOf("orders"));
+                }),
                 walk("purge", "Purge", () -> {
                     openOrders("");
                     confirm("Purge", "orders");

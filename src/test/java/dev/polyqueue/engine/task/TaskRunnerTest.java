@@ -68,6 +68,11 @@ class TaskRunnerTest {
         public long changedMessages() {
             return steps;
         }
+
+        @Override
+        public Optional<TaskEndedEvent> outcome() {
+            return Optional.empty();
+        }
     }
 
     @Test
@@ -113,6 +118,7 @@ class TaskRunnerTest {
                 mock(QueueCache.class),
                 mock(ReceiverRegistry.class),
                 mock(ClockRegistry.class),
-                reported::add);
+                reported::add,
+                event -> {});
     }
 }

@@ -25,7 +25,8 @@ class MigrationChecksumsTest {
             Map.entry("V4__definition_limit.sql", "3ecac0bc"),
             Map.entry("V5__receive_identity.sql", "39f928b8"),
             Map.entry("V6__named_files.sql", "87ecde48"),
-            Map.entry("V7__attempts.sql", "fd937a9f"));
+            Map.entry("V7__attempts.sql", "fd937a9f"),
+            Map.entry("V8__pause.sql", "e0cf2b66"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -22,7 +22,8 @@ class RefusalLogTest {
     @Test
     void refusedRequestsAreLoggedOnceAMinuteWithTheirCountAndTheLatestReason() {
         for (int i = 0; i < 61; i++) {
-            refusals.refused("SendMessage", "10.0.0." + i, "The signature does not match.\nThe string to sign is ...");
+            refusals.refused(
+                    "SendMessage", "10.0.0." + i, null, "The signature does not match.\nThe string to sign is ...");
             now += TimeUnit.SECONDS.toNanos(1);
         }
 
@@ -35,8 +36,22 @@ class RefusalLogTest {
     }
 
     @Test
+    void aBusyKeyHidesNoOtherButManyKeysDoNotFloodTheLog() {
+        for (int i = 0; i < 1_000; i++) {
+            refusals.refused("SendMessage", "10.0.0.1", "BUSY", "Denied");
+            refusals.refused("SendMessage", "10.0.0.1", "KEY" + i, "Denied");
+        }
+
+        assertThat(log.lines())
+                .hasSize(20)
+                .startsWith(
+                        "WARN Rejected a request from 10.0.0.1 with key BUSY to sqs (action SendMessage): Denied",
+                        "WARN Rejected a request from 10.0.0.1 with key KEY0 to sqs (action SendMessage): Denied");
+    }
+
+    @Test
     void longReasonsAreCut() {
-        refusals.refused("unknown", "10.0.0.1", "x".repeat(50_000));
+        refusals.refused("unknown", "10.0.0.1", null, "x".repeat(50_000));
 
         assertThat(log.events().get(0).getFormattedMessage())
                 .hasSizeLessThan(400)

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -63,6 +64,11 @@ class DepthCacheTest {
         @Override
         public List<Move> moves() {
             return List.of();
+        }
+
+        @Override
+        public Set<Long> deadLetterQueues(List<Long> queueIds) {
+            return Set.of();
         }
     }
 }

@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -97,6 +100,7 @@ class QueueMetricsIT {
         eventually(2, "polyqueue_queue_messages", label, "state=\"visible\"");
         eventually(2, "polyqueue_queue_messages", label, "state=\"in_flight\"");
         eventually(1, "polyqueue_queue_messages", label, "state=\"dead_letter\"");
+        eventually(1, "polyqueue_queue_dead_letters", label);
         eventually(6, "polyqueue_sent_messages_total", label);
         eventually(5, "polyqueue_received_messages_total", label);
         eventually(1, "polyqueue_deleted_messages_total", label);
@@ -124,10 +128,65 @@ class QueueMetricsIT {
         requests.sqs("ReceiveMessage", "{'QueueUrl':'source','WaitTimeSeconds':5,'VisibilityTimeout':0}");
         requests.sqs("ReceiveMessage", "{'QueueUrl':'source'}");
         eventually(1, "polyqueue_dead_lettered_messages_total", "queue=\"source\"");
+        eventually(1, "polyqueue_queue_dead_letters", "queue=\"dead\"");
 
         requests.sqs("StartMessageMoveTask", "{'SourceArn':'arn:aws:sqs:us-east-1:000000000000:dead'}");
 
         eventually(1, "polyqueue_moved_messages_total", "queue=\"dead\"");
+        eventually(1, "polyqueue_queue_messages", "queue=\"source\"");
+        eventually(0, "polyqueue_queue_dead_letters", "queue=\"dead\"");
+        eventually(0, "polyqueue_queue_dead_letters", "queue=\"source\"");
+    }
+
+    @Test
+    void deadLettersAreCountedAsLongAsTheyRemain() {
+        String account = "139500000001";
+        requests.declare(account, """
+                sqs:
+                  queues:
+                    - {name: orders, deadLetterQueue: {name: failed, maxReceiveCount: 1}}
+                    - {name: failed}
+                    - {name: unpublished}
+                sns:
+                  topics:
+                    - name: news
+                      subscriptions: [{queue: orders, deadLetterQueue: unpublished}]
+                """);
+        String orders = "'QueueUrl':'%s/%s/orders'".formatted(server.url(), account);
+        requests.sqs("SendMessage", "{" + orders.replace("orders", "unpublished") + ",'MessageBody':'x'}");
+        requests.sqs("SendMessage", "{" + orders + ",'MessageBody':'x'}");
+        requests.sqs("ReceiveMessage", "{" + orders + ",'VisibilityTimeout':0}");
+        requests.sqs("ReceiveMessage", "{" + orders + "}");
+        eventually(1, "polyqueue_queue_dead_letters", account, "queue=\"unpublished\"");
+
+        requests.sqs("DeleteQueue", "{" + orders + "}");
+
+        await().until(() -> Scrape.of(server.url()).count("polyqueue_queue_dead_letters", account) == 2);
+        eventually(1, "polyqueue_queue_dead_letters", account, "queue=\"failed\"");
+    }
+
+    @Test
+    void gaugesShowWhatIsPaused() {
+        String account = "139400000001";
+        requests.declare(account, """
+                sqs: {queues: [{name: mails}]}
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - displayName: orders
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: billing}]""");
+        HttpRequest.Builder pause =
+                Http.request(server.url() + "/_polyqueue/queues/orders/pause?group=billing&account=" + account);
+
+        Http.send(pause.PUT(BodyPublishers.noBody()));
+        eventually(1, "polyqueue_consumer_group_paused", account, "consumer_group_name=\"billing\"");
+        eventually(1, "polyqueue_consumer_group_paused", account);
+        eventually(1, "polyqueue_queue_paused", account, "api=\"oci\"");
+        eventually(1, "polyqueue_queue_paused", account);
+
+        Http.send(pause.DELETE());
+        eventually(0, "polyqueue_queue_paused", account);
     }
 
     @Test

@@ -3,13 +3,17 @@ package dev.polyqueue.admin.console.catalog;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Pause;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.AuditLog;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -50,14 +54,16 @@ public final class QueueCatalog {
 
     private final QueueService queues;
     private final ApiRegistry apis;
+    private final ClockRegistry clocks;
     private List<Entry> entries = List.of();
     private volatile Map<QueueKey, List<String>> sources = Map.of();
     private long changeNumber = Long.MIN_VALUE;
     private long readAgainAt = System.nanoTime();
 
-    QueueCatalog(QueueService queues, ApiRegistry apis) {
+    QueueCatalog(QueueService queues, ApiRegistry apis, ClockRegistry clocks) {
         this.queues = queues;
         this.apis = apis;
+        this.clocks = clocks;
     }
 
     public synchronized List<Entry> all() {
@@ -220,7 +226,31 @@ public final class QueueCatalog {
                 : List.of(api.groupName(queue, group), api.groupId(queue, group));
     }
 
-    private String shownName(Queue queue, ConsumerGroup group) {
+    /** The pauses of a queue that are in force. */
+    public List<PauseView> pauses(Queue queue) {
+        return queue.pausesAt(clocks.now(queue.account())).stream()
+                .map(pause -> view(queue, pause))
+                .toList();
+    }
+
+    private PauseView view(Queue queue, Pause pause) {
+        Instant until = pause.isTimed() ? Instant.ofEpochMilli(pause.until()) : null;
+        return Optional.ofNullable(pause.consumerGroup())
+                .filter(_ -> !queue.isWhollyPausedBy(pause))
+                .flatMap(queue::consumerGroup)
+                .map(group -> new PauseView(group.name(), shownName(queue, group), until))
+                .orElseGet(() -> new PauseView(null, null, until));
+    }
+
+    /** {@link AuditLog#origin}, with the names that the screens show. */
+    public String origin(String caller, Queue queue, ConsumerGroup group, Map<String, String> filter) {
+        Map<String, String> parameters = new HashMap<>(filter);
+        parameters.put("group", shownName(queue, group));
+        return AuditLog.origin(caller, queue.key(), apis.queueName(queue), parameters);
+    }
+
+    /** The name that the screens show for a consumer group or dead-letter group. */
+    public String shownName(Queue queue, ConsumerGroup group) {
         if (group.isDeadLetterGroup()) {
             return apis.of(queue).deadLetterQueueName(queue, group);
         }

@@ -94,7 +94,7 @@ class DiagramService {
         Queue queue = entry.queue();
         String id = id(queue.key());
         graph.addNode(id, entry.name(), () -> {
-            QueueView view = QueueView.of(entry, depth, counts);
+            QueueView view = QueueView.of(entry, depth, counts, catalog);
             return DiagramNode.ofQueue(id, view, graph.getsDeadLetters(id));
         });
         addConsumerGroups(graph, entry, depth != null && depth.deadLetters() > 0);

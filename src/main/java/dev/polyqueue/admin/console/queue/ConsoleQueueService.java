@@ -114,7 +114,7 @@ class ConsoleQueueService {
                         .limit(limit)
                         .map(Map.Entry::getValue)
                         .map(entry ->
-                                QueueView.of(entry, depths.get(entry.queue().id()), counts))
+                                QueueView.of(entry, depths.get(entry.queue().id()), counts, catalog))
                         .toList(),
                 all.size(),
                 page.size() <= limit ? null : page.get(limit - 1).getKey().cursor());
@@ -139,7 +139,7 @@ class ConsoleQueueService {
         Depth cached = counts.latest().get(queue.id());
         List<ConsumerGroupView> groups = consumerGroups(queue);
         return QueueDetails.of(
-                QueueView.of(entry, currentDepth(queue, groups, cached), counts),
+                QueueView.of(entry, currentDepth(queue, groups, cached), counts, catalog),
                 queue,
                 apis.of(queue),
                 clocks.now(queue.account()),
@@ -198,7 +198,7 @@ class ConsoleQueueService {
         QueueKey created = editor(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
         catalog.refresh();
         Queue queue = catalog.find(new QueueReference(created.name(), api, created.account(), created.region()));
-        return QueueView.of(catalog.currentEntry(queue), null, counts);
+        return QueueView.of(catalog.currentEntry(queue), null, counts, catalog);
     }
 
     void change(QueueReference reference, Map<String, @Nullable Object> attributes, boolean mergeTags) {
@@ -238,14 +238,14 @@ class ConsoleQueueService {
         }
     }
 
-    RedriveView startRedrive(QueueReference reference) {
+    RedriveView startRedrive(QueueReference reference, String caller) {
         Queue queue = catalog.findToChange(reference);
         Entry entry = catalog.currentEntry(queue);
         if (entry.sources().isEmpty()) {
             throw new InvalidRequestException(entry.name() + " is not the dead-letter queue of any queue");
         }
         long toMove = messages.counts(queue, queue.primary()).visible();
-        return redrives.start(queue, null, null, toMove)
+        return redrives.start(queue, null, null, toMove, catalog.origin(caller, queue, queue.primary(), Map.of()))
                 .map(RedriveView::of)
                 .orElseThrow(
                         () -> InvalidRequestException.conflict("A redrive of " + entry.name() + " is already running"));

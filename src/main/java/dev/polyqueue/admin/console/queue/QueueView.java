@@ -2,6 +2,8 @@ package dev.polyqueue.admin.console.queue;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.activity.LastHour;
+import dev.polyqueue.admin.console.catalog.PauseView;
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     poll is waiting, and absent if none has asked since the server started
  * @param consumerGroupCount how many consumer groups the queue has. Each group has its own copy of a message, and the
  *     counts include every copy
+ * @param pauses the pauses of the queue and its groups that are in force
  * @param lastHour its traffic on this server; absent if it has had none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -60,9 +63,10 @@ public record QueueView(
         long deletedLate,
         @Nullable Long secondsSincePoll,
         int consumerGroupCount,
+        List<PauseView> pauses,
         LastHour.@Nullable Minutes lastHour) {
 
-    public static QueueView of(Entry entry, @Nullable Depth depth, QueueCountCache counts) {
+    public static QueueView of(Entry entry, @Nullable Depth depth, QueueCountCache counts, QueueCatalog catalog) {
         Queue queue = entry.queue();
         Redrive redrive = queue.settings().redrive();
         return new QueueView(
@@ -88,6 +92,7 @@ public record QueueView(
                 counts.events(Event.DELETED_LATE, queue.id()),
                 counts.secondsSincePoll(queue),
                 queue.consumerGroups().size(),
+                catalog.pauses(queue),
                 counts.lastHour(queue.id()));
     }
 }

@@ -3,7 +3,9 @@ package dev.polyqueue.admin.console.queue;
 import dev.polyqueue.admin.console.catalog.QueueApi;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.AuditLog;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
@@ -125,8 +127,9 @@ class QueuesController {
      */
     @PostMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.CREATED)
-    Callable<RedriveView> startRedrive(QueueReference reference) {
-        return () -> queues.startRedrive(reference);
+    Callable<RedriveView> startRedrive(QueueReference reference, HttpServletRequest http) {
+        String caller = AuditLog.caller(http);
+        return () -> queues.startRedrive(reference, caller);
     }
 
     /** Stops the redrive if one is running. Messages that were already moved are not moved back. */

@@ -3,8 +3,10 @@ package dev.polyqueue.admin.console.task;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.AuditLog;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.util.Map;
 import org.hibernate.validator.constraints.Range;
@@ -44,8 +46,12 @@ class BulkController {
     BulkResult changeMessages(
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
-            @RequestBody @Valid ActionRequest request) {
-        return tasks.apply(reference, group, request);
+            @RequestBody @Valid ActionRequest request,
+            HttpServletRequest http) {
+        AuditLog.note(http, "selected", request.messages().size());
+        BulkResult result = tasks.apply(reference, group, request);
+        AuditLog.note(http, "count", result.done());
+        return result;
     }
 
     /**
@@ -65,8 +71,9 @@ class BulkController {
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String asOf,
-            @RequestBody @Valid TaskRequest request) {
-        return tasks.create(reference, parameters, group, asOf, request);
+            @RequestBody @Valid TaskRequest request,
+            HttpServletRequest http) {
+        return tasks.create(reference, parameters, group, asOf, request, AuditLog.caller(http));
     }
 
     /**

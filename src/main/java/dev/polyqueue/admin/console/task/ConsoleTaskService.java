@@ -59,7 +59,8 @@ class ConsoleTaskService {
             Map<String, String> parameters,
             @Nullable String group,
             @Nullable String asOf,
-            TaskRequest request) {
+            TaskRequest request,
+            String caller) {
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         Map<String, String> criteria = new HashMap<>(parameters);
@@ -72,7 +73,8 @@ class ConsoleTaskService {
                 filter.criteria().state(),
                 ConsoleMessageFilter.time("asOf", asOf, TaskScope.NOT_SEEN),
                 clocks.now(queue.account()));
-        BulkTask task = tasks.create(queue, chosen, action, request.perSecond());
+        BulkTask task = tasks.create(
+                queue, chosen, action, request.perSecond(), catalog.origin(caller, queue, chosen, parameters));
         selector.begin(task, queue, chosen, filter, scope, !Boolean.FALSE.equals(request.start()));
         return view(task);
     }

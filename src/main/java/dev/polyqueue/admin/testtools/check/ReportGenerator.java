@@ -31,6 +31,7 @@ final class ReportGenerator {
     private final UnmatchedMessageFinder unmatchedFinder;
     private final MessageDescriber describer;
     private final SourceNameResolver names;
+    private final PauseDescriber pauses;
     private final boolean hasConsole;
 
     ReportGenerator(
@@ -41,6 +42,7 @@ final class ReportGenerator {
             UnmatchedMessageFinder unmatchedFinder,
             MessageDescriber describer,
             SourceNameResolver names,
+            PauseDescriber pauses,
             ConsoleSettings console) {
         this.history = history;
         this.journal = journal;
@@ -49,6 +51,7 @@ final class ReportGenerator {
         this.unmatchedFinder = unmatchedFinder;
         this.describer = describer;
         this.names = names;
+        this.pauses = pauses;
         this.hasConsole = console.isOn();
     }
 
@@ -79,11 +82,12 @@ final class ReportGenerator {
     }
 
     /**
-     * Appends context to a failure message: messages that went nowhere, the functions that are not reached, a hint if
-     * the application seems to use another account, the latest requests, and a console link.
+     * Appends context to a failure message: pauses, messages that went nowhere, the functions that are not reached, a
+     * hint if the application seems to use another account, the latest requests, and a console link.
      */
     String complete(String text, Set<String> accounts, String serverUrl) {
         StringJoiner lines = new StringJoiner("\n").add(text);
+        pauses.in(accounts).forEach(lines::add);
         unmatchedFinder.examples(accounts).stream()
                 .filter(event -> !explains(text, event))
                 .forEach(event -> lines.add(describer.unmatched(event)));

@@ -65,7 +65,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
             ConsumerGroup consumerGroup,
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
-        if (queue.isFifo() || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()) {
+        if (queue.isFifo()
+                || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()
+                || queue.pausedUntil(consumerGroup) > clocks.now(queue.account())) {
             return store.claim(queue, consumerGroup, request, onCommit);
         }
         ClaimRequest wanted = request.get();

@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the signatures of requests, in the order in which the service does. */
 public final class SignatureVerifier {
 
     private static final Duration MAX_SKEW = Duration.ofMinutes(15);
     private static final int MAX_EXPIRES_SECONDS = 7 * 24 * 3600;
+    private static final int CREDENTIAL_PARTS = 5;
     private static final String TERMINATOR = "aws4_request";
     private static final String HOST = "host";
     /** The header that names the action in the JSON protocol. */
@@ -48,6 +50,16 @@ public final class SignatureVerifier {
         return Authorization.isVersion2(request);
     }
 
+    /**
+     * The ID of the key that a request names; null if its credential is malformed.
+     *
+     * @throws AwsException if the signature is missing or incomplete
+     */
+    public static @Nullable String claimedKeyId(ApiRequest request) {
+        String[] credential = Authorization.of(request).credential().split("/", -1);
+        return credential.length == CREDENTIAL_PARTS ? credential[0] : null;
+    }
+
     /** @throws AwsException if the signature is missing or invalid */
     public Signer verify(ApiRequest request) {
         Authorization authorization = Authorization.of(request);
@@ -58,7 +70,7 @@ public final class SignatureVerifier {
             checkSigned(TARGET, authorization);
         }
         String[] credential = authorization.credential().split("/", -1);
-        if (credential.length != 5) {
+        if (credential.length != CREDENTIAL_PARTS) {
             throw AwsError.INCOMPLETE_SIGNATURE.exception("Credential must have exactly 5 slash-delimited elements, "
                     + "e.g. keyid/date/region/service/term, got '" + authorization.credential() + "'");
         }

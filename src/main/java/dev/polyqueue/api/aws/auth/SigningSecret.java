@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.auth;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import org.apache.commons.codec.digest.HmacAlgorithms;
 import org.apache.commons.codec.digest.HmacUtils;
 
@@ -18,7 +19,16 @@ public final class SigningSecret {
             .build(this::derive);
 
     public SigningSecret(String secret) {
-        this.secret = ("AWS4" + secret).getBytes(StandardCharsets.UTF_8);
+        this.secret = initialKey(secret);
+    }
+
+    /** Compares in constant time. */
+    public boolean is(String text) {
+        return MessageDigest.isEqual(initialKey(text), secret);
+    }
+
+    private static byte[] initialKey(String secret) {
+        return ("AWS4" + secret).getBytes(StandardCharsets.UTF_8);
     }
 
     /**

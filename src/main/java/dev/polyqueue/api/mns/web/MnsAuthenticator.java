@@ -41,6 +41,11 @@ class MnsAuthenticator implements ApiAuthenticator<MnsCall> {
     }
 
     @Override
+    public String claimedKeyId(MnsCall call) {
+        return Authorization.parse(call.signedRequest().header("Authorization")).keyId();
+    }
+
+    @Override
     public Key<?> authenticate(MnsCall call) {
         return signatures.check(call.signedRequest());
     }

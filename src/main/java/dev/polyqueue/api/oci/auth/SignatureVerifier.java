@@ -49,6 +49,15 @@ public final class SignatureVerifier {
     public record SignedRequest(
             String method, String target, Function<String, @Nullable String> headers, byte[] body) {}
 
+    /** The ID of the key that an {@code Authorization} header names; null if it is missing or malformed. */
+    public static @Nullable String claimedKeyId(@Nullable String header) {
+        try {
+            return Authorization.parse(header).keyId();
+        } catch (NotAuthenticatedException _) {
+            return null;
+        }
+    }
+
     /**
      * Verifies a request.
      *

@@ -14,6 +14,7 @@ import java.security.PublicKey;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -41,6 +42,11 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
     @Override
     public KeyRing<?> keys() {
         return keys;
+    }
+
+    @Override
+    public @Nullable String claimedKeyId(OciCall call) {
+        return SignatureVerifier.claimedKeyId(call.request().header("authorization"));
     }
 
     @Override

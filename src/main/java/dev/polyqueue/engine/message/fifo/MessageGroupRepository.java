@@ -127,8 +127,8 @@ public class MessageGroupRepository {
      * Other claims skip these groups, so two servers never receive from the same one. Before the commit, the claim
      * moves {@code ready_at} to the end of the visibility timeout.
      *
-     * <p>The scan starts at the watermark. It finds nothing in a consumer group that was purged or deleted. While the
-     * dead-letter queue cannot be reached, it skips the groups whose first message is exhausted.
+     * <p>The scan starts at the watermark. It finds nothing in a consumer group that is paused, purged or deleted.
+     * While the dead-letter queue cannot be reached, it skips the groups whose first message is exhausted.
      *
      * <p>It first finds the oldest ready group without a lock. So if others have locked all ready groups, it returns
      * one row without a group, where an idle queue returns none.
@@ -141,7 +141,7 @@ public class MessageGroupRepository {
               SELECT ready_at, first_sequence FROM fifo_message_group AS ready
               WHERE ${isReady} AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence)
                 AND EXISTS (SELECT 1 FROM active_consumer_group
-                            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+                            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND paused_until <= :now)
               ORDER BY ready_at, first_sequence LIMIT 1) AS oldest
             LEFT JOIN LATERAL (
               SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group AS ready
@@ -171,7 +171,7 @@ public class MessageGroupRepository {
                 ORDER BY version DESC LIMIT 1) AS latest
               WHERE ${hasMessages(ready_at)}
                 AND EXISTS (SELECT 1 FROM active_consumer_group
-                            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+                            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND paused_until <= :now)
               LIMIT 1) AS channel
             LEFT JOIN LATERAL (
               SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group

@@ -256,6 +256,8 @@ final class WaitList {
         List<Receiver> gone = new ArrayList<>();
         Queue from;
         long since;
+        long pausedUntil;
+        boolean paused;
         synchronized (this) {
             int total = 0;
             for (Iterator<Receiver> each = receivers.iterator(); each.hasNext() && total < MAX_MESSAGES_PER_CLAIM; ) {
@@ -273,9 +275,15 @@ final class WaitList {
                 }
             }
             from = queue;
-            since = Math.min(visibleSince, currentClaim().visibleSince);
-            visibleSince = NEVER;
+            pausedUntil = from.pausedUntil(consumerGroup(from));
+            paused = pausedUntil > clock.now();
+            // The database decides about a pause. A claim that it refuses still raises the watermarks past the backlog
+            since = paused ? 0 : Math.min(visibleSince, currentClaim().visibleSince);
+            visibleSince = paused ? 0 : NEVER;
             claim = new Claim(chosen, ticks, clock.now(), realClock.now(), since);
+        }
+        if (paused) {
+            wakeAlarm.setNoLaterThan(pausedUntil);
         }
         answerEmpty(gone); // a client that only seems to be gone gets an answer
         if (chosen.isEmpty()) {

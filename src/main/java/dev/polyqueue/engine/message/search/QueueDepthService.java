@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.List;
+import java.util.Set;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -11,9 +12,11 @@ import org.springframework.transaction.annotation.Transactional;
 class QueueDepthService implements QueueDepths {
 
     private final QueueDepthRepository repository;
+    private final DeadLetterQueueRepository deadLetterQueues;
 
-    QueueDepthService(QueueDepthRepository repository) {
+    QueueDepthService(QueueDepthRepository repository, DeadLetterQueueRepository deadLetterQueues) {
         this.repository = repository;
+        this.deadLetterQueues = deadLetterQueues;
     }
 
     @Override
@@ -24,5 +27,10 @@ class QueueDepthService implements QueueDepths {
     @Override
     public List<Move> moves() {
         return repository.moves();
+    }
+
+    @Override
+    public Set<Long> deadLetterQueues(List<Long> queueIds) {
+        return deadLetterQueues.among(queueIds);
     }
 }

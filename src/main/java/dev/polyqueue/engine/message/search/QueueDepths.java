@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.search;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Counts the messages of all queues at once, possibly including expired ones. Calls block for a database round trip.
@@ -14,6 +15,9 @@ public interface QueueDepths {
 
     /** The active move tasks. */
     List<Move> moves();
+
+    /** Those of the queues that a queue or subscription sends its dead letters to, or whose first message is one. */
+    Set<Long> deadLetterQueues(List<Long> queueIds);
 
     /**
      * The number of messages in a queue, summed over all its consumer groups.

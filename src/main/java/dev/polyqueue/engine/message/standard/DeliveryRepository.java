@@ -109,7 +109,7 @@ public class DeliveryRepository {
      *   <li>It returns the size of each message but not its content, so that the claim can keep to the memory budget.
      *       Messages that are too large for this server are skipped.
      *   <li>It skips exhausted messages while they cannot move to their dead-letter queue.
-     *   <li>It finds nothing in a consumer group that is no longer active, because it was purged or deleted.
+     *   <li>It finds nothing in a consumer group that is paused, or was purged or deleted.
      * </ul>
      */
     private static final String LOCK_VISIBLE = MessageSql.expand("""
@@ -141,7 +141,7 @@ public class DeliveryRepository {
               WHERE EXISTS (
                 SELECT 1 FROM active_consumer_group
                 WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id
-                  AND consumer_group_id = search.consumer_group_id)
+                  AND consumer_group_id = search.consumer_group_id AND paused_until <= search.now)
               LIMIT search.wanted) AS found
             """, Map.of("payloadBytes", PAYLOAD_BYTES));
 
@@ -339,12 +339,12 @@ public class DeliveryRepository {
     /**
      * Lists the next channel buckets that have a visible delivery, for each {@link ChannelSearch}. The spans lead once
      * around the ring, and leave out the default bucket, whose dead entries only a watermark can skip. PostgreSQL walks
-     * them only until it has enough rows.
+     * them only until it has enough rows. A paused consumer group has none, or its claim would try each.
      */
     private static final String VISIBLE_CHANNELS = MessageSql.expand("""
             SELECT found.bucket, search.number
-            FROM unnest(:consumerGroupId::int4[], :now::int8[], :after::int8[], :wanted::int4[]) WITH ORDINALITY
-                 AS search(consumer_group_id, now, after, wanted, number)
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :now::int8[], :after::int8[], :wanted::int4[])
+                 WITH ORDINALITY AS search(queue_id, consumer_group_id, now, after, wanted, number)
             CROSS JOIN LATERAL (
               SELECT walked.bucket
               FROM (VALUES (search.after + 1, ${defaultBucket} - 1),
@@ -353,7 +353,10 @@ public class DeliveryRepository {
                            (${defaultBucket} + 1, search.after)) AS span(low, high)
               ${walkBuckets(${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
                             AND visible_at <= search.now)}
-              WHERE span.low <= span.high
+              WHERE span.low <= span.high AND EXISTS (
+                SELECT 1 FROM active_consumer_group
+                WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id
+                  AND consumer_group_id = search.consumer_group_id AND paused_until <= search.now)
               LIMIT search.wanted) AS found
             """);
 
@@ -683,6 +686,7 @@ public class DeliveryRepository {
         for (QueuePartition<ChannelSearch> part : distribution.split(all, ChannelSearch::queueId)) {
             List<ChannelSearch> searches = part.rows();
             part.sql(jdbc, VISIBLE_CHANNELS)
+                    .param("queueIds", longs(searches, ChannelSearch::queueId))
                     .param("consumerGroupId", ints(searches, ChannelSearch::consumerGroupId))
                     .param("now", longs(searches, ChannelSearch::now))
                     .param("after", longs(searches, ChannelSearch::after))

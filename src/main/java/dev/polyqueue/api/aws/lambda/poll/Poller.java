@@ -11,6 +11,7 @@ import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.message.service.MessageService;
+import dev.polyqueue.engine.queue.Pause;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.AlarmScheduler;
@@ -99,6 +100,9 @@ final class Poller {
     /** Whether the mapping's owner lacks a right at present. */
     private boolean denied;
 
+    /** Whether an operator has paused the queue. */
+    private boolean queuePaused;
+
     /** Epoch milliseconds of real time. */
     private long pausedUntil = NOT_PAUSED;
 
@@ -165,6 +169,7 @@ final class Poller {
                 leases.follow(queue);
             }
             checkOwner(queue);
+            checkQueuePause(queue);
             List.copyOf(batches).forEach(this::takeResult);
             if (backoff.isPaused()) {
                 realAlarm.setNoLaterThan(backoff.pauseEnd());
@@ -213,6 +218,19 @@ final class Poller {
         }
     }
 
+    private void checkQueuePause(@Nullable Queue queue) {
+        long until = queue == null ? Pause.NONE : queue.pausedUntil(queue.primary());
+        queuePaused = until > clock.now();
+        if (queuePaused && !stopped) {
+            alarm.setNoLaterThan(until);
+        }
+    }
+
+    /** Whether it must neither receive nor invoke, and must release the messages that wait. */
+    private boolean isBarred() {
+        return denied || queuePaused;
+    }
+
     private void takeResult(EventBatch batch) {
         batch.takeResult().ifPresent(result -> {
             progress++;
@@ -238,8 +256,8 @@ final class Poller {
 
     private void takeMessages() {
         try {
-            // A filter deletes messages, so a denied mapping accepts them all, and then releases them
-            reader.take(denied ? MessageFilter.compile(List.of()) : filter).ifPresent(this::hold);
+            // A filter deletes messages, so a barred mapping accepts them all, and then releases them
+            reader.take(isBarred() ? MessageFilter.compile(List.of()) : filter).ifPresent(this::hold);
         } catch (CompletionException failure) {
             failures.log(failure, "{} cannot receive messages", MappingReporter.describe(trigger.mapping()));
             if (!(EngineException.causeOf(failure) instanceof QueueNotFoundException)) {
@@ -282,7 +300,8 @@ final class Poller {
         boolean paused = backoff.isPaused();
         UnaryOperator<List<HeldMessage>> stillWanted = waiting -> {
             Map<Boolean, List<HeldMessage>> wanted = waiting.stream()
-                    .collect(Collectors.partitioningBy(message -> !stopped && !denied && (!paused || message.isNew())));
+                    .collect(Collectors.partitioningBy(
+                            message -> !stopped && !isBarred() && (!paused || message.isNew())));
             unwanted.addAll(wanted.getOrDefault(false, List.of()));
             return leases.dropLost(wanted.getOrDefault(true, List.of()), queue);
         };
@@ -364,7 +383,7 @@ final class Poller {
 
     private void receive(@Nullable Queue queue) {
         boolean paused = backoff.isPaused();
-        boolean mayReceive = !denied && !(paused && queue != null && queue.isFifo());
+        boolean mayReceive = !isBarred() && !(paused && queue != null && queue.isFifo());
         wantedMessages = mayReceive && mayBeginBatch() ? batchSize() : 0;
         if (queue == null || wantedMessages == 0 || stopped || isPaused() || reader.isReceiving()) {
             return;

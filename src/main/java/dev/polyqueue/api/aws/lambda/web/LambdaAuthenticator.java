@@ -13,6 +13,7 @@ import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -45,6 +46,11 @@ class LambdaAuthenticator implements ApiAuthenticator<LambdaCall> {
     @Override
     public KeyRing<?> keys() {
         return keys;
+    }
+
+    @Override
+    public @Nullable String claimedKeyId(LambdaCall call) {
+        return SignatureVerifier.claimedKeyId(call.request());
     }
 
     @Override

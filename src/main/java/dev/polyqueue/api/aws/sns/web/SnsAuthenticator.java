@@ -16,6 +16,7 @@ import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -50,6 +51,11 @@ class SnsAuthenticator implements ApiAuthenticator<SnsCall> {
     @Override
     public KeyRing<?> keys() {
         return keys;
+    }
+
+    @Override
+    public @Nullable String claimedKeyId(SnsCall call) {
+        return SignatureVerifier.claimedKeyId(call.request());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.sqs.redrive;
 import static dev.polyqueue.api.aws.sqs.redrive.SourceQueueRequest.SOURCE_ARN;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.queue.SqsAccessControl;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
@@ -13,8 +14,10 @@ import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
+import dev.polyqueue.security.AuditLog;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +60,10 @@ class SqsMoveTaskService {
             originsOf(source).forEach(origin -> access.checkSend(caller, origin));
         }
         long toMove = messages.counts(source, source.primary()).visible();
-        MoveTask task = tasks.start(source, destination, request.maxNumberOfMessagesPerSecond(), toMove)
+        Signer signer = caller.signer();
+        String who = AuditLog.caller(signer == null ? null : signer.key().name(), caller.address());
+        String origin = AuditLog.origin(who, source.key(), source.key().name(), Map.of());
+        MoveTask task = tasks.start(source, destination, request.maxNumberOfMessagesPerSecond(), toMove, origin)
                 .orElseThrow(SqsError.MOVE_TASK_RUNNING::exception);
         return new StartMessageMoveTaskResult(TaskHandle.of(task).text());
     }

@@ -17,6 +17,7 @@ import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -52,6 +53,11 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
     @Override
     public KeyRing<?> keys() {
         return keys;
+    }
+
+    @Override
+    public @Nullable String claimedKeyId(SqsCall call) {
+        return SignatureVerifier.claimedKeyId(call.request());
     }
 
     @Override

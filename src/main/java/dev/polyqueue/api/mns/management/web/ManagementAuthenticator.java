@@ -46,6 +46,11 @@ class ManagementAuthenticator implements ApiAuthenticator<ManagementCall> {
     }
 
     @Override
+    public String claimedKeyId(ManagementCall call) {
+        return Signature.of(call.signedRequest()).keyId();
+    }
+
+    @Override
     public Key<?> authenticate(ManagementCall call) {
         Signature signature = Signature.of(call.signedRequest());
         Duration skew = Duration.between(parse(signature.time()), wallClock.instant());

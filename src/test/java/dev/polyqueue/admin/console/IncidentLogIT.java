@@ -1,0 +1,110 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.security.AuditLog;
+import dev.polyqueue.testing.LogCapture;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The audit log says who has changed which messages, and how many. */
+class IncidentLogIT {
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @RegisterExtension
+    final LogCapture log = new LogCapture(AuditLog.class);
+
+    @Test
+    void aBulkDeleteIsLoggedOnceWithItsFilterAndCount() {
+        client.send(client.createQueue("orders"), "{\"id\": \"a\\nb\"}", "{\"id\": \"a\\nb\"}", "{\"id\": 2}");
+
+        String id = client.post("/orders/tasks?state=visible&body.id=a%0Ab", "{\"action\": \"delete\"}")
+                .get("id")
+                .asString();
+
+        assertThat(awaitLine("task "))
+                .startsWith("INFO task user=- address=")
+                .endsWith(" queue=orders api=SQS account=" + client.account + " region=us-east-1 group=primary"
+                        + " filter=body.id=a_b&state=visible action=delete selected=2 count=2 status=completed id="
+                        + id);
+        client.status("DELETE", "/orders/tasks/" + id);
+        assertThat(lines("task ")).hasSize(1);
+    }
+
+    @Test
+    void aStoppedTaskIsLoggedOnlyIfItHadStarted() {
+        client.createQueue("orders");
+        client.sendMany("orders", 200);
+
+        client.status("DELETE", select());
+        assertThat(lines("task ")).isEmpty();
+
+        String started = select();
+        client.post(started + "/start?perSecond=1", "");
+        client.status("DELETE", started);
+        assertThat(awaitLine("task "))
+                .contains(" filter=all action=delete selected=200 count="
+                        + client.get(started).get("done") + " status=cancelled ");
+    }
+
+    @Test
+    void aRedriveIsLoggedWhetherTheConsoleOrAnSdkStartsIt() {
+        client.createDeadLetters("orders", "failed", "a", "b");
+        client.createDeadLetters("mails", "bounced", "c");
+
+        client.status("POST", "/failed/redrive");
+        client.sqs.startMessageMoveTask(
+                request -> request.sourceArn("arn:aws:sqs:us-east-1:" + client.account + ":bounced"));
+
+        assertThat(awaitLine("queue=failed")).contains("filter=all action=redrive selected=2 count=2 status=completed");
+        assertThat(awaitLine("queue=bounced")).contains("task user=- address=", "action=redrive selected=1 count=1");
+    }
+
+    @Test
+    void anActionOnTickedMessagesIsLoggedWithItsCount() {
+        client.send(client.createQueue("orders"), "a", "b");
+        List<String> keys = client.listed("key", "/orders/messages");
+        client.receive(client.urlOf("orders"), 1);
+
+        client.change(
+                "POST", "/orders/actions", "{'action': 'delete', 'messages': ['%s', '%s']}".formatted(keys.toArray()));
+
+        assertThat(awaitLine("/actions")).endsWith("action=delete selected=2 count=1 status=200");
+    }
+
+    @Test
+    void aPauseIsLoggedWithItsEndAndTheMessagesThatItHoldsBack() {
+        String queue = client.createQueue("orders");
+        client.send(queue, "a", "b");
+
+        client.change("PUT", "/orders/pause", "{}");
+        client.send(queue, "c");
+        client.status("DELETE", "/orders/pause");
+
+        assertThat(awaitLine("method=PUT")).endsWith(" until=resumed count=2 status=200");
+        assertThat(awaitLine("method=DELETE")).endsWith(" count=3 status=200");
+    }
+
+    private String select() {
+        String task = "/orders/tasks/"
+                + client.post("/orders/tasks", "{\"action\": \"delete\", \"start\": false}")
+                        .get("id")
+                        .asString();
+        await().until(() -> client.get(task).get("status").asString().equals("selected"));
+        return task;
+    }
+
+    private String awaitLine(String part) {
+        return await().until(() -> lines(part), found -> !found.isEmpty()).getFirst();
+    }
+
+    private List<String> lines(String part) {
+        return log.lines().stream()
+                .filter(line -> line.contains(client.account) && line.contains(part))
+                .toList();
+    }
+}
