@@ -534,6 +534,7 @@ paths:
       tags:
       - Queues
       summary: Deletes all messages in a queue
+      description: "They are not archived, and the archive keeps what it has."
       operationId: emptyQueue
       parameters:
       - name: queue
@@ -968,6 +969,8 @@ paths:
       description: |-
         You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields. `except` leaves out messages by their IDs, separated by commas.
 
+        `state=archived` selects the archive instead, sorted by when the messages finished. There, `finishedAfter` and `finishedBefore` limit the search to a period, which also makes it quicker, and `outcome` is `deleted`, `expired` or `removed`.
+
         If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
 
         After a quarter of a second, a long search returns whatever it has found so far, which can be nothing. As long as the response includes `next`, repeat the request with that value as `after`.
@@ -1368,7 +1371,7 @@ paths:
     post:
       tags:
       - Messages
-      summary: "Deletes, releases or redrives the selected messages"
+      summary: "Deletes, releases, redrives or replays the selected messages"
       description: "Messages that were received, moved or deleted since `listMessages` are skipped. Redriven messages return to the queue that they were dead-lettered from, as new messages."
       operationId: changeMessages
       parameters:
@@ -1446,8 +1449,11 @@ paths:
     post:
       tags:
       - Messages
-      summary: "Deletes, releases or redrives all matching messages"
-      description: "Selects messages the same way as `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress."
+      summary: "Deletes, releases, redrives or replays all matching messages"
+      description: |-
+        Selects them like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
+
+        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while its last replay is still in the queue.
       operationId: createTask
       parameters:
       - name: queue
@@ -2948,7 +2954,7 @@ paths:
       - Messages
       summary: Searches the messages in all queues without receiving them
       description: |-
-        Selects messages the same way as `listMessages`: by `search`, `body.<path>`, `attribute.<name>` and so on. To find messages that were already consumed, use `listTail`.
+        Selects messages the same way as `listMessages`: by `search`, `body.<path>`, `attribute.<name>` and so on. Without a `state`, it searches the archives too, after the queues.
 
         Within a second, a long search returns whatever it has found so far, which can be nothing. As long as the response includes `next`, repeat the request with that value as `after`.
       operationId: searchAllQueues
@@ -3093,11 +3099,12 @@ components:
       properties:
         action:
           type: string
-          description: "`release` makes hidden messages visible, and `redrive` returns dead letters to the queue that they came from"
+          description: "`release` makes hidden messages visible, and `redrive` returns dead letters to the queue that they came from. `replay` sends archived messages again"
           enum:
           - delete
           - release
           - redrive
+          - replay
         messages:
           type: array
           description: "The keys of 1 to 1,000 messages"
@@ -3190,6 +3197,52 @@ components:
             $ref: "#/components/schemas/Api"
       required:
       - apis
+    ArchiveView:
+      type: object
+      description: What a queue keeps of its deleted and expired messages.
+      properties:
+        setting:
+          type: string
+          description: "The queue's own `archive`, such as `7d` or `off`; absent if the server's default applies"
+        period:
+          type: integer
+          format: int64
+          description: How many seconds messages are kept; 0 if no new ones are archived
+        suspended:
+          type: boolean
+          description: "Whether this server archives nothing now, because the disk is nearly full"
+        groups:
+          type: object
+          additionalProperties:
+            $ref: "#/components/schemas/GroupArchive"
+          description: "The archives that have had messages, by the name of their consumer group"
+      required:
+      - groups
+      - period
+      - suspended
+    ArchivedView:
+      type: object
+      description: How an archived message ended.
+      properties:
+        outcome:
+          type: string
+          description: "`deleted` by a consumer or a trigger, `expired`, or `removed` in the console"
+          enum:
+          - deleted
+          - expired
+          - removed
+        finished:
+          type: string
+          format: date-time
+          description: When that happened
+        replays:
+          type: integer
+          format: int32
+          description: How often it was replayed since
+      required:
+      - finished
+      - outcome
+      - replays
     AttemptView:
       type: object
       description: One attempt to deliver a message.
@@ -3288,11 +3341,11 @@ components:
         done:
           type: integer
           format: int64
-          description: "Messages that were deleted, released or redriven"
+          description: "Messages that were deleted, released, redriven or replayed"
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, released, deleted or moved after being selected, or because they are too large for this server to redrive"
+          description: "Messages that were skipped because they were received, released, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
         withoutSource:
           type: integer
           format: int64
@@ -3800,6 +3853,28 @@ components:
       - selected
       - selects
       - tried
+    GroupArchive:
+      type: object
+      description: A consumer group's archive.
+      properties:
+        messages:
+          type: integer
+          format: int64
+        bytes:
+          type: integer
+          format: int64
+        period:
+          type: integer
+          format: int64
+          description: "How many seconds its messages are kept. After the archive is turned off, its last period applies"
+        evictedUntil:
+          type: string
+          format: date-time
+          description: "Messages that finished until this time were deleted early, to make room; absent if none were that would still be kept"
+      required:
+      - bytes
+      - messages
+      - period
     GroupOutcome:
       type: object
       description: Whether the message went to a consumer group.
@@ -4038,6 +4113,7 @@ components:
           - visible
           - inFlight
           - delayed
+          - archived
           - gone
         body:
           type: string
@@ -4066,7 +4142,7 @@ components:
         visibleAt:
           type: string
           format: date-time
-          description: When the message becomes or became visible
+          description: When the message becomes or became visible; absent if it is archived
         receiveCount:
           type: integer
           format: int32
@@ -4086,6 +4162,12 @@ components:
         deadLetterSource:
           type: string
           description: The queue that it was dead-lettered from
+        archived:
+          $ref: "#/components/schemas/ArchivedView"
+          description: How it ended; absent unless it is archived
+        replayOf:
+          type: string
+          description: The ID of the message that it repeats; absent unless it is a replay
         attributes:
           type: array
           description: The attributes that the sender set; absent in a list
@@ -4473,6 +4555,9 @@ components:
         moveTo:
           type: string
           description: The queue that gets it instead; absent if there is none
+        archive:
+          $ref: "#/components/schemas/ArchiveView"
+          description: What it keeps of its finished messages
         tasks:
           type: array
           description: "The latest bulk tasks, newest first"
@@ -4484,6 +4569,7 @@ components:
       required:
       - account
       - api
+      - archive
       - attributeTypes
       - attributes
       - consumerGroupCount
@@ -5228,6 +5314,7 @@ components:
           - delete
           - release
           - redrive
+          - replay
         perSecond:
           type: integer
           format: int32
@@ -5252,6 +5339,10 @@ components:
           - delete
           - release
           - redrive
+          - replay
+        archived:
+          type: boolean
+          description: Whether the messages are in the archive
         status:
           type: string
           description: "`selecting`, `selected`, `running`, `cancelled`, `completed` or `failed`"
@@ -5275,17 +5366,18 @@ components:
         done:
           type: integer
           format: int64
-          description: "Messages that were deleted, released or redriven"
+          description: "Messages that were deleted, released, redriven or replayed"
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, released, deleted or moved after being selected, or because they are too large for this server to redrive"
+          description: "Messages that were skipped because they were received, released, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
         withoutSource:
           type: integer
           format: int64
           description: Dead letters that were skipped because there is no queue to return them to
       required:
       - action
+      - archived
       - changed
       - done
       - group

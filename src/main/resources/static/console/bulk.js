@@ -1,9 +1,10 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
+import { isArchive } from './archive.js';
 import { Action } from './change.js';
 import { ask } from './dialog.js';
 import { dismissButton, tags } from './elements.js';
-import { count, messages } from './format.js';
+import { count, messages, period } from './format.js';
 import { ownerOf, redrivePath } from './recipients.js';
 import { stateNames } from './states.js';
 
@@ -16,7 +17,10 @@ const ACTIONS = {
     done: 'Deleted',
     doing: 'Deleting',
     isDangerous: true,
-    meaning: () => 'This cannot be undone.',
+    meaning: (them, keptSeconds) =>
+      keptSeconds > 0
+        ? `The archive will keep ${them} for ${period(keptSeconds)}, unless you delete ${them} there too.`
+        : 'This cannot be undone.',
   },
   release: {
     name: 'Release',
@@ -31,17 +35,31 @@ const ACTIONS = {
     doing: 'Returning',
     meaning: (them) => `The consumers there will be able to receive ${them} again.`,
   },
+  replay: {
+    name: 'Replay',
+    done: 'Replayed',
+    doing: 'Replaying',
+    meaning: (them) => `The consumers here will get ${them} again, and nobody else will. The archive keeps ${them}.`,
+  },
 };
 
-const meaning = (action, number) => ACTIONS[action].meaning(number === 1 ? 'it' : 'them');
+/** @param {Queue} queue */
+const meaning = (action, number, queue, isArchived) =>
+  ACTIONS[action].meaning(number === 1 ? 'it' : 'them', isArchived ? 0 : queue.archive.period);
 
 export const actionName = (action) => ACTIONS[action].name;
 
 /** Describes the result of a bulk action. */
-export function outcome(action, { done, changed, withoutSource }) {
+export function outcome(action, { done, changed, withoutSource }, isArchived = false) {
+  const reason =
+    action === 'replay'
+      ? 'had been replayed already, or had left the archive'
+      : isArchived
+        ? 'had already left the archive'
+        : 'consumers had received, or that had been moved or deleted';
   return [
     `${ACTIONS[action].done} ${messages(done)}.`,
-    changed > 0 && `Skipped ${count(changed)} that consumers had received, or that had been moved or deleted.`,
+    changed > 0 && `Skipped ${count(changed)} that ${reason}.`,
     withoutSource > 0 && `Skipped ${count(withoutSource)} with no source queue to return to.`,
   ]
     .filter(Boolean)
@@ -79,6 +97,14 @@ async function repeatWarning(api, criteria, keys) {
 
 /** @typedef {Pick<QueueProps, 'api' | 'queue' | 'group' | 'report'>} Place the list that messages are in */
 
+/** @param {ConsumerGroup} group */
+const disabledWarning = ({ enabled, deadLettersOf, displayName }) =>
+  enabled || deadLettersOf ? '' : `${displayName} is disabled, so its consumers get nothing until you enable it.`;
+
+/** Sorts archived messages by the last part of their keys, which is their order of sending. */
+const bySending = (/** @type {Message} */ one, /** @type {Message} */ other) =>
+  Number(BigInt(one.key.split('.')[3]) - BigInt(other.key.split('.')[3]));
+
 /**
  * Says what to know before a redrive.
  *
@@ -87,11 +113,7 @@ async function repeatWarning(api, criteria, keys) {
  * @param {string[]} [keys] limits it to these messages
  */
 async function redriveWarning({ api, queue, group }, criteria, keys) {
-  const owner = ownerOf(queue, group);
-  const disabled =
-    group.deadLettersOf &&
-    !owner.enabled &&
-    `${owner.displayName} is disabled, so its consumers get nothing until you enable it.`;
+  const disabled = group.deadLettersOf && disabledWarning(ownerOf(queue, group));
   return [disabled, await repeatWarning(api, criteria, keys)].filter(Boolean).join(' ');
 }
 
@@ -105,7 +127,8 @@ async function redriveWarning({ api, queue, group }, criteria, keys) {
 export function question(place, action, chosen) {
   const { api, queue, group, report } = place;
   const { name, isDangerous } = ACTIONS[action];
-  const keys = chosen.map(({ key }) => key);
+  const isArchived = chosen.some(({ archived }) => archived);
+  const keys = (action === 'replay' ? chosen.toSorted(bySending) : chosen).map(({ key }) => key);
   const sources = [...new Set(chosen.map((each) => each.deadLetterSource).filter(Boolean))].join(' or ');
   const isRedrive = action === 'redrive';
   // Outside `run`, so that another attempt continues where the last one failed
@@ -113,7 +136,8 @@ export function question(place, action, chosen) {
   let start = 0;
   return {
     title: `${name} ${messages(keys.length)}${isRedrive ? redrivePath(queue, group, sources || undefined) : ''}?`,
-    text: meaning(action, keys.length),
+    text: meaning(action, keys.length, queue, isArchived),
+    warning: action === 'replay' ? disabledWarning(group) : undefined,
     action: name,
     isDangerous,
     lookUp: isRedrive ? async () => ({ warning: await redriveWarning(place, { group: group.name }, keys) }) : undefined,
@@ -123,7 +147,7 @@ export function question(place, action, chosen) {
         const part = await api.request('POST', '/actions', { group: group.name }, body);
         Object.keys(result).forEach((each) => (result[each] += part[each]));
       }
-      report(outcome(action, result));
+      report(outcome(action, result, isArchived));
     },
   };
 }
@@ -141,10 +165,12 @@ export function actOnAll(place, action, criteria, what, asOf) {
   const { api, queue, group, report } = place;
   const { name, isDangerous } = ACTIONS[action];
   const isRedrive = action === 'redrive';
+  const isReplay = action === 'replay';
   const path = isRedrive ? redrivePath(queue, group, criteria.source) : '';
   const delays = action === 'release' && !criteria.state ? ' It also ends the delay of delayed messages.' : '';
   const lookUp = async (before) => {
-    const warning = before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : '');
+    const warning =
+      before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : isReplay ? disabledWarning(group) : '');
     const { id, status, selected, changed } = await (before
       ? api.get(`/tasks/${/** @type {'id'} */ (before.id)}`)
       : api.request('POST', '/tasks', { ...criteria, group: group.name, asOf }, { action, start: false }));
@@ -161,8 +187,9 @@ export function actOnAll(place, action, criteria, what, asOf) {
       return { text: 'Could not count the messages. Try again.' };
     }
     const inFlight = stateNames(queue.api).inFlight.toLowerCase();
-    const left =
-      changed === 1
+    const left = isReplay
+      ? `${messages(changed)} will be skipped, because an earlier replay is still in the queue.`
+      : changed === 1
         ? `1 message is ${inFlight}, and is left to its consumer.`
         : `${messages(changed)} are ${inFlight}, and are left to their consumers.`;
     const scope = `messages${what || ' in the queue'}`;
@@ -172,12 +199,12 @@ export function actOnAll(place, action, criteria, what, asOf) {
       warning,
       declined,
       title: `${name} ${messages(affected)}${path}?`,
-      text: affected > 0 ? `${applies} ${meaning(action, affected)}${delays}` : nothing,
+      text: affected > 0 ? `${applies} ${meaning(action, affected, queue, isArchive(criteria))}${delays}` : nothing,
       run: affected > 0 ? start : undefined,
     };
   };
   const details =
-    isRedrive &&
+    (isRedrive || isReplay) &&
     label('Maximum messages per second', input({ name: 'perSecond', type: 'number', min: 1, placeholder: 'No limit' }));
   ask({ title: 'Counting…', action: name, isDangerous, details, lookUp });
 }
@@ -213,7 +240,11 @@ export class TaskNotice extends Component {
     return div(
       { class: 'notice', role: 'status' },
       isRunning && progress({ value: handled, max: selected, 'aria-label': doing }),
-      span(isRunning ? `${doing} messages: ${count(handled)} of ${count(selected)}` : outcome(action, task) + stopped),
+      span(
+        isRunning
+          ? `${doing} messages: ${count(handled)} of ${count(selected)}`
+          : outcome(action, task, task.archived) + stopped,
+      ),
       isRunning
         ? !server.readOnly && h(Action, { label: 'Stop', run: () => api.request('DELETE', `/tasks/${id}`) })
         : dismissButton(() => this.setState({ isHidden: true })),

@@ -115,7 +115,7 @@ class ComposeForm extends Component {
   }
 
   replaces() {
-    return this.state.replaces && this.props.original.state !== 'gone';
+    return this.state.replaces && isInQueue(this.props.original);
   }
 
   /** Without content-based deduplication, each message needs an ID of its own. So does one that is sent again. */
@@ -244,7 +244,7 @@ class ComposeForm extends Component {
     const { original, queue } = this.props;
     const { toSource, replaces, isReplaced } = this.state;
     const { deadLetterSource } = original ?? {};
-    const isThere = original && original.state !== 'gone' && !isReplaced;
+    const isThere = original && isInQueue(original) && !isReplaced;
     return (
       (deadLetterSource || isThere) &&
       fieldset(
@@ -314,6 +314,9 @@ class ComposeForm extends Component {
     );
   }
 }
+
+/** @param {Message} message */
+const isInQueue = ({ state }) => state !== 'gone' && state !== 'archived';
 
 /** @param {Message} gone */
 function whereabouts({ history = [] }) {

@@ -1,5 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
+import { hasArchive } from './archive.js';
 import { AttributesForm, TagRows } from './attributes-form.js';
 import { preview } from './body.js';
 import { ask } from './dialog.js';
@@ -54,9 +55,10 @@ export class ConsumerGroups extends Component {
   remove(group, dead) {
     const name = groupName(group, this.props.queue);
     const size = dead && dead.visible + dead.inFlight + dead.delayed;
+    const archive = hasArchive(this.props.queue, group) ? ', its archive' : '';
     ask({
       title: `Delete ${name}?`,
-      text: 'This deletes the consumer group and any messages still waiting in it.',
+      text: `This deletes the consumer group${archive} and any messages still waiting in it.`,
       warning:
         dead && size !== 0 && `It also deletes the group’s dead letters: ${messages(size)} in ${dead.displayName}.`,
       name,

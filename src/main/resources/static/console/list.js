@@ -1,5 +1,6 @@
 import { Component, createRef, h } from './preact.module.js';
 import { server } from './api.js';
+import { archivedCount, archiveNotices, emptyArchive, isArchive, OUTCOMES, replayTag } from './archive.js';
 import { preview } from './body.js';
 import { actionName, actOnAll, question } from './bulk.js';
 import { Action } from './change.js';
@@ -164,21 +165,35 @@ export class MessageList extends Component {
 
   chooseNone = () => this.setState({ chosen: new Map(), all: undefined });
 
+  /** How many messages there are to list, in all states of a queue or else in its archive. */
+  total() {
+    const { queue, group, route } = this.props;
+    return isArchive(route.filters) ? archivedCount(queue, group) : group.visible + group.inFlight + group.delayed;
+  }
+
   render() {
-    const { queue, route } = this.props;
-    const { visible, inFlight, delayed } = this.props.group;
+    const { queue, group, route } = this.props;
+    const isArchived = isArchive(route.filters);
     return section(
       { 'aria-label': 'Messages', class: 'messages', ref: this.list },
-      (this.isSearch() ||
-        queue.groups.length > 1 ||
-        visible + inFlight + delayed !== 0 ||
-        (server.testTools && queue.deleted > 0)) &&
+      (this.isSearch() || queue.groups.length > 1 || this.total() !== 0 || (server.testTools && queue.deleted > 0)) &&
         h(SearchForm, {
           filters: route.filters,
           api: queue.api,
-          isOrdered: !queue.fifo,
+          isOrdered: !queue.fifo || isArchived,
           bodies: [...this.shown().map(({ decodedBody }) => decodedBody), ...this.shown().map(({ body }) => body)],
         }),
+      isArchived && archiveNotices(queue, group),
+      isArchived &&
+        !server.readOnly &&
+        this.shown().length > 0 &&
+        div(
+          { class: 'actions of' },
+          button(
+            { type: 'button', disabled: this.hasSelection(), onClick: this.replayAll },
+            this.isSearch() ? 'Replay all matches' : 'Replay all',
+          ),
+        ),
       this.messages(),
       this.below(),
       this.hasSelection() && this.actions(),
@@ -194,8 +209,8 @@ export class MessageList extends Component {
     const columns = columnsOf(filters);
     const tabStop = messages.find(({ key }) => isSame(key, open)) ?? messages[0];
     const isSearching = this.isSearch();
-    const { visible, inFlight, delayed } = this.props.group;
-    const total = visible + inFlight + delayed;
+    const isArchived = isArchive(filters);
+    const total = this.total();
     const divided = messages.some((message) => message.messageGroup)
       ? 'Message group'
       : messages.some((message) => message.channel) && 'Channel';
@@ -204,6 +219,7 @@ export class MessageList extends Component {
       this.rows.notice(),
       total > MAX_SORTED &&
         !this.props.queue.fifo &&
+        !isArchived &&
         p(
           { class: 'note order' },
           `Above ${count(MAX_SORTED)} messages, the list is grouped by priority or channel,`,
@@ -232,7 +248,7 @@ export class MessageList extends Component {
               divided && th({ class: 'part' }, divided),
               th({ class: 'short-id' }, 'ID'),
               th({ class: 'number receives' }, 'Received'),
-              th({ class: 'number sent' }, 'Sent'),
+              th({ class: 'number sent' }, isArchived ? 'Finished' : 'Sent'),
             ),
           ),
           tbody(messages.map((message) => this.row(message, { columns, divided, isTabStop: message === tabStop }))),
@@ -268,10 +284,11 @@ export class MessageList extends Component {
       size: bytes,
       visibleAt,
       receiveCount,
-      sent,
+      archived,
       messageGroup,
       channel,
     } = message;
+    const time = archived?.finished ?? message.sent;
     const {
       route: { queue, filters, message: open },
       clock,
@@ -300,6 +317,7 @@ export class MessageList extends Component {
         { class: 'state' },
         named(state, state === 'gone' ? 'No longer in this list' : stateNames(queue.api)[state]),
         (state === 'inFlight' || state === 'delayed') && when(visibleAt, clock.until(visibleAt)),
+        archived && span({ class: 'note', title: OUTCOMES[archived.outcome] }, ` ${archived.outcome}`),
       ),
       columnCells(columns, (path) => fields?.[path], searched),
       td(
@@ -312,13 +330,14 @@ export class MessageList extends Component {
             tabindex,
             onClick: focusPanel,
           },
+          replayTag(message),
           binary ? `${size(bytes)} of binary data` : text.trim() ? excerpt(text, searched) : '(blank)',
         ),
       ),
       divided && td({ class: 'part', title: messageGroup ?? channel }, messageGroup ?? channel),
       td({ class: 'short-id' }, id.length > ID_CHARACTERS + 1 ? `…${id.slice(-ID_CHARACTERS)}` : id),
       td({ class: 'number receives' }, receiveCount > 0 && `×${count(receiveCount)}`),
-      td({ class: 'number sent' }, when(sent, clock.since(sent))),
+      td({ class: 'number sent' }, when(time, clock.since(time))),
     );
   }
 
@@ -346,8 +365,9 @@ export class MessageList extends Component {
           { type: 'button', class: 'quiet', onClick: this.chooseAll },
           this.isSearch() || filters.state ? 'Select all matches' : 'Select all',
         ),
-      action('redrive', canRedrive(queue, group, all ? this.shown() : ticked)),
-      action('release', isHidden),
+      isArchive(filters)
+        ? action('replay')
+        : [action('redrive', canRedrive(queue, group, all ? this.shown() : ticked)), action('release', isHidden)],
       action('delete'),
       this.exportControl(),
       dismissButton(this.chooseNone, 'Clear selection'),
@@ -378,6 +398,11 @@ export class MessageList extends Component {
         : h(Action, { label: 'Export', run: () => exportTicked(this.props, href, keys.length) }))
     );
   }
+
+  replayAll = () => {
+    const { criteria: wanted, now } = this.rows.data;
+    actOnAll(this.props, 'replay', wanted, this.described(), now);
+  };
 
   act(action) {
     const report = (result) => {
@@ -421,6 +446,9 @@ export class MessageList extends Component {
       group,
       route: { filters },
     } = this.props;
+    if (isArchive(filters) && !this.isSearch()) {
+      return emptyArchive(queue);
+    }
     if (this.isSearch() || filters.state) {
       return div(
         { class: 'empty' },

@@ -1,5 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
+import { archiveFacts } from './archive.js';
 import { attemptList } from './attempts.js';
 import { Body, dump, fromBase64 } from './body.js';
 import { actionName, question } from './bulk.js';
@@ -142,8 +143,9 @@ export class MessagePanel extends Component {
           },
           'Edit and resend',
         ),
-      isThere && canRedrive(queue, group, [message]) && action('redrive'),
-      isThere && state !== 'visible' && action('release'),
+      isThere && state === 'archived' && action('replay'),
+      isThere && state !== 'archived' && canRedrive(queue, group, [message]) && action('redrive'),
+      isThere && (state === 'inFlight' || state === 'delayed') && action('release'),
       isThere && action('delete'),
       queue.api === 'SQS' &&
         bytes <= MAX_COMMAND &&
@@ -182,6 +184,7 @@ export class MessagePanel extends Component {
                 firstReceived && [', first ', when(firstReceived, `${clock.since(firstReceived)} ago`)],
               ]),
       ],
+      ...archiveFacts(message, this.props),
       ['Message group', messageGroup],
       ['Deduplication ID', deduplicationId],
       ['Channel', channel],

@@ -1,6 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { Activity } from './activity.js';
 import { QueueApi, server } from './api.js';
+import { archivedCount, hasArchive, isArchive } from './archive.js';
 import { actOnAll, TaskNotice } from './bulk.js';
 import { CausesScreen } from './causes.js';
 import { Action } from './change.js';
@@ -328,7 +329,11 @@ export class QueueScreen extends Component {
     const link = (changes) =>
       address({
         queue: this.props.route.queue,
-        filters: { ...(view ? { group: filters.group, columns: filters.columns } : filters), ...changes },
+        filters: {
+          ...(view ? { group: filters.group, columns: filters.columns } : filters),
+          ...(!isArchive(changes) && { outcome: '' }),
+          ...changes,
+        },
       });
     return nav(
       { class: 'tabs', 'aria-label': 'Queue views' },
@@ -339,6 +344,13 @@ export class QueueScreen extends Component {
           span({ class: 'count' }, count(counts[name])),
         ),
       ),
+      (hasArchive(queue, this.group()) || state === 'archived') &&
+        a(
+          { href: link({ state: 'archived' }), 'aria-current': state === 'archived' ? 'page' : undefined },
+          mark('archived'),
+          'Archive',
+          span({ class: 'count' }, count(archivedCount(queue, this.group()))),
+        ),
       VIEWS.filter(([, , isPart]) => isPart(queue, isDead)).map(([name, title]) =>
         a(
           {
@@ -370,10 +382,13 @@ export class QueueScreen extends Component {
     const kind = deadLettersOf ? 'dead-letter queue' : hasGroups ? 'consumer group' : 'queue';
     const kept =
       hasGroups || deadLettersOf ? ` The rest of “${queue.name}” is not affected.` : ' Its dead letters are kept.';
+    const archive = hasArchive(queue, this.group())
+      ? ' They are not archived. The archive keeps the messages that it already has.'
+      : '';
     const hidden = `including those that are ${stateNames(queue.api).inFlight.toLowerCase()}`;
     ask({
       title: `Purge ${name}?`,
-      text: `This deletes all messages in the ${kind} “${name}”, ${hidden}.${isAll ? '' : kept}`,
+      text: `This deletes all messages in the ${kind} “${name}”, ${hidden}.${isAll ? '' : kept}${archive}`,
       name,
       action: 'Purge',
       run: () => this.api.request('POST', '/purge', { group: isAll ? undefined : group }).then(() => this.report()),
@@ -382,10 +397,11 @@ export class QueueScreen extends Component {
 
   remove = () => {
     const queue = this.details.data;
+    const archive = queue.groups.some((group) => hasArchive(queue, group)) ? ' Its archive is deleted too.' : '';
     const included = queue.deadLetters > 0 ? `, including ${deadLetters(queue.deadLetters)}` : '';
     ask({
       title: `Delete ${queue.name}?`,
-      text: `This deletes the queue and all its messages${included}.`,
+      text: `This deletes the queue and all its messages${included}.${archive}`,
       warning: [
         queue.sources.length > 0 && `It is the dead-letter queue of ${queue.sources.join(', ')}.`,
         queue.mappings.length > 0 && `It triggers ${queue.mappings.map((each) => each.function).join(', ')}.`,

@@ -1,8 +1,9 @@
 import { Component, h } from './preact.module.js';
 import { get, server } from './api.js';
+import { OUTCOMES, replayTag } from './archive.js';
 import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js';
-import { mark, nameField, SearchField, tags } from './elements.js';
-import { addressInTail, eventName, howToRemember, keyOf, sourceName } from './entries.js';
+import { mark, nameField, SearchField, tags, when } from './elements.js';
+import { addressInTail, eventName, keyOf, sourceName } from './entries.js';
 import { count, duration } from './format.js';
 import { PagedQuery } from './query.js';
 import { address, filter } from './route.js';
@@ -43,6 +44,8 @@ const KINDS = [
 
 /** @typedef {{ items: Found[], next?: string | number, progress?: string, isForgotten?: boolean }} Step */
 
+const ago = (now, then) => `${duration((Date.parse(now) - Date.parse(then)) / 1000)} ago`;
+
 /** @returns {Promise<Step>} */
 async function stored(parameters, after, limit) {
   const { results, queues, remaining, next } = await get('/search', { ...parameters, after, limit });
@@ -51,19 +54,32 @@ async function stored(parameters, after, limit) {
     progress: `${count(queues - remaining)} of ${count(queues)} ${queues === 1 ? 'queue' : 'queues'} searched`,
     items: results.map(({ api, account, region, queue, key, group, consumerGroup, dead, now, message }) => ({
       key: [api, account, region, key, group, message.id].join(' '),
-      href: address({ queue: { api, account, region, key }, message: message.key, filters: { group } }),
-      state: span(
-        { class: `happening ${dead ? 'dead' : ''}` },
-        mark(dead ? 'dead' : message.state),
-        dead ? 'Dead letter' : stateNames(api)[message.state],
-      ),
-      source: [queue, consumerGroup && !dead && span({ class: 'note' }, ` › ${consumerGroup}`)],
+      href: address({
+        queue: { api, account, region, key },
+        message: message.key,
+        filters: { group, state: message.archived && 'archived' },
+      }),
+      state: message.archived
+        ? span({ class: 'happening' }, mark('archived'), OUTCOMES[message.archived.outcome])
+        : span(
+            { class: `happening ${dead ? 'dead' : ''}` },
+            mark(dead ? 'dead' : message.state),
+            dead ? 'Dead letter' : stateNames(api)[message.state],
+          ),
+      source: [
+        queue,
+        consumerGroup && !dead && span({ class: 'note' }, ` › ${consumerGroup}`),
+        message.archived &&
+          span({ class: 'note' }, ' · finished ', when(message.archived.finished, ago(now, message.archived.finished))),
+        ' ',
+        replayTag(message),
+      ],
       api,
       account,
       text: message.excerpt ?? message.decodedBody ?? message.body,
       fields: message.fields,
       date: message.sent,
-      when: `${duration((Date.parse(now) - Date.parse(message.sent)) / 1000)} ago`,
+      when: ago(now, message.sent),
     })),
   };
 }
@@ -148,13 +164,15 @@ export class SearchScreen extends Component {
               ' by text, ID, JSON field or attribute.',
               ' The search looks inside Base64 and envelopes, and does not consume any messages.',
             ),
-            server.testTools ? p('It also finds messages that have already been consumed.') : howToRemember(),
+            server.testTools
+              ? p('It also finds messages that have already been consumed.')
+              : p('It also finds consumed and expired messages, if their queue has an archive.'),
           )
         : [
-            results('In queues', 'Sent', stored),
+            results('In queues and archives', 'Sent', stored),
             server.testTools
               ? results('Passed through', 'Time', departed)
-              : section({ class: 'results' }, h2('Passed through'), div({ class: 'note' }, howToRemember())),
+              : p({ class: 'note' }, 'Consumed and expired messages are found only if their queue has an archive.'),
           ],
     ];
   }
@@ -241,7 +259,7 @@ class Results extends Component {
         ),
       ),
       tbody(
-        found.map(({ key, href, state, source, api, account, text, fields, date, when }) =>
+        found.map(({ key, href, state, source, api, account, text, fields, date, when: moment }) =>
           tr(
             { key, class: 'event' },
             td({ class: 'what' }, a({ class: 'row', href }, state)),
@@ -249,7 +267,7 @@ class Results extends Component {
             showsAccount && td({ class: 'owner', title: api }, account),
             columnCells(columns, (path) => fields?.[path], filters.value),
             td({ class: 'body', dir: 'auto' }, excerpt(text, filters.value)),
-            td({ class: 'time number' }, time({ datetime: date, title: new Date(date).toLocaleString() }, when)),
+            td({ class: 'time number' }, time({ datetime: date, title: new Date(date).toLocaleString() }, moment)),
           ),
         ),
       ),

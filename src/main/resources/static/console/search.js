@@ -1,4 +1,5 @@
 import { Component, h } from './preact.module.js';
+import { isArchive, OUTCOMES } from './archive.js';
 import { ColumnChooser, fieldPath } from './columns.js';
 import { nameField, SearchField, tags } from './elements.js';
 import { CAUSES } from './reasons.js';
@@ -51,6 +52,7 @@ export function selection({ by, name = '', value }) {
  */
 export function criteria(filters, now) {
   const { state, group, sent, messageGroup, source, withoutAttribute, emptyAttribute, withoutSource, cause } = filters;
+  const [after, before] = period(sent, now);
   return {
     state,
     group,
@@ -61,7 +63,9 @@ export function criteria(filters, now) {
     cause,
     ...(emptyAttribute && { [`attribute.${emptyAttribute}`]: '' }),
     ...selection(filters),
-    ...period(sent, now),
+    ...(isArchive(filters)
+      ? { outcome: filters.outcome, finishedAfter: after, finishedBefore: before }
+      : { sentAfter: after, sentBefore: before }),
   };
 }
 
@@ -84,13 +88,13 @@ export function searchedText({ by, name, value }) {
   return !by || (by === 'body' && name) ? value : undefined;
 }
 
+/** The start and the end of a period. In an archive, it is about when messages finished. */
 function period(sent, now) {
   if (!sent) {
-    return {};
+    return [];
   }
   if (sent.includes('~')) {
-    const [sentAfter, sentBefore] = sent.split('~');
-    return { sentAfter: sentAfter || undefined, sentBefore: sentBefore || undefined };
+    return sent.split('~').map((time) => time || undefined);
   }
   const midnight = new Date(now).setHours(0, 0, 0, 0);
   const [from, until] =
@@ -101,7 +105,7 @@ function period(sent, now) {
       yesterday: [new Date(midnight).setDate(new Date(midnight).getDate() - 1), midnight],
     }[sent] ?? [];
   const text = (time) => time && new Date(time).toISOString();
-  return { sentAfter: text(from), sentBefore: text(until) };
+  return [text(from), text(until)];
 }
 
 /**
@@ -111,9 +115,23 @@ function period(sent, now) {
  * @param {string} api
  */
 export function described(
-  { state, by, name, value, sent, messageGroup, source, withoutAttribute, emptyAttribute, withoutSource, cause },
+  {
+    state,
+    by,
+    name,
+    value,
+    sent,
+    messageGroup,
+    source,
+    withoutAttribute,
+    emptyAttribute,
+    withoutSource,
+    cause,
+    outcome,
+  },
   api,
 ) {
+  const isArchived = isArchive({ state });
   const parts = [
     state && `are ${stateNames(api)[state]?.toLowerCase()}`,
     value?.trim() && !by && `contain “${value}”`,
@@ -124,8 +142,9 @@ export function described(
     emptyAttribute && `have an empty ${emptyAttribute} attribute`,
     withoutSource && 'came from no other queue',
     CAUSES[cause]?.[1],
+    isArchived && { deleted: 'were deleted', expired: 'expired', removed: 'were removed in the console' }[outcome],
     sent &&
-      `were sent ${
+      `${isArchived ? 'finished' : 'were sent'} ${
         { hour: 'in the last hour', day: 'in the last 24 hours', today: 'today', yesterday: 'yesterday' }[sent] ??
         sent
           .split('~')
@@ -169,6 +188,7 @@ export class SearchForm extends Component {
     const { isBetween } = this.state;
     const { by = '', name = '', value = '', order = '', sent = '' } = filters;
     const changed = (field) => (event) => filter({ [field]: event.target.value });
+    const timed = isArchive(filters) ? 'Finished' : 'Sent';
     const isOwn = isBetween || sent.includes('~');
     const times = sent.includes('~') ? sent.split('~') : ['', ''];
     return form(
@@ -192,18 +212,24 @@ export class SearchForm extends Component {
         search: (text) => filter({ value: text }),
       }),
       select(
-        { 'aria-label': 'Sent', value: isOwn ? 'between' : sent, onChange: this.choosePeriod },
+        { 'aria-label': timed, value: isOwn ? 'between' : sent, onChange: this.choosePeriod },
         PERIODS.map(([key, title]) => option({ value: key }, title)),
       ),
       isOwn &&
         ['after', 'before'].map((title, i) =>
           input({
             type: 'datetime-local',
-            'aria-label': `Sent ${title}`,
-            title: `Sent ${title}`,
+            'aria-label': `${timed} ${title}`,
+            title: `${timed} ${title}`,
             value: local(times[i]),
             onChange: (event) => this.changePeriod(i, event.target.value),
           }),
+        ),
+      isArchive(filters) &&
+        select(
+          { 'aria-label': 'Outcome', value: filters.outcome ?? '', onChange: changed('outcome') },
+          option({ value: '' }, 'Any outcome'),
+          Object.entries(OUTCOMES).map(([key, title]) => option({ value: key }, title)),
         ),
       isOrdered &&
         select(

@@ -1,5 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
+import { archiveSetting } from './archive.js';
 import { content } from './body.js';
 import { queueAddress } from './command.js';
 import { copyButton, tags, when } from './elements.js';
@@ -67,9 +68,16 @@ export class Settings extends Component {
 }
 
 /** @param {Queue} queue */
-function present({ attributes, tags: given, deadLetterQueue, maxReceiveCount }, names) {
+function present({ archive, attributes, tags: given, deadLetterQueue, maxReceiveCount }, names) {
   const target = deadLetterQueue && { name: deadLetterQueue, maxReceiveCount: String(maxReceiveCount) };
-  const values = { ...attributes, tags: given, freeformTags: given, deadLetterQueue: target, DlqPolicy: target };
+  const values = {
+    ...attributes,
+    archive: archive.setting,
+    tags: given,
+    freeformTags: given,
+    deadLetterQueue: target,
+    DlqPolicy: target,
+  };
   return Object.fromEntries(names.filter((name) => values[name] !== undefined).map((name) => [name, values[name]]));
 }
 
@@ -91,6 +99,7 @@ function shown(queue) {
   return [
     pairs([
       ...rows,
+      ['Archive', archiveSetting(queue)],
       ['Created', when(created, new Date(created).toLocaleString())],
       ['Last modified', when(modified, new Date(modified).toLocaleString())],
     ]),

@@ -1,4 +1,10 @@
-const NAMES = { visible: 'Visible', inFlight: 'In flight', delayed: 'Delayed', gone: 'No longer in this queue' };
+const NAMES = {
+  visible: 'Visible',
+  inFlight: 'In flight',
+  delayed: 'Delayed',
+  archived: 'Archived',
+  gone: 'No longer in this queue',
+};
 const MNS_NAMES = { ...NAMES, visible: 'Active', inFlight: 'Inactive' };
 
 /**

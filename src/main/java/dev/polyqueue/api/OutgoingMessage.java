@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
     "receiveCount",
     "firstReceived",
     "deadLetterSource",
+    "archived",
+    "replayOf",
     "api",
     "history"
 })

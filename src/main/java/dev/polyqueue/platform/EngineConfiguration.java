@@ -2,13 +2,17 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.engine.transaction.DefinitionSizeRepository;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.platform.settings.ArchiveSettings;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
 import java.util.List;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -18,6 +22,7 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /** Defines the engine's beans that component scanning cannot create. */
 @Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ArchiveSettings.class)
 class EngineConfiguration {
 
     @Bean
@@ -28,6 +33,11 @@ class EngineConfiguration {
     @Bean
     DefinitionLimit definitionLimit(DefinitionSizeRepository sizes, PolyqueueSettings settings) {
         return new DefinitionLimit(sizes, settings.definitionLimitBytes());
+    }
+
+    @Bean
+    ArchivePolicy archivePolicy(ArchiveSettings settings, DiskSpace disk) {
+        return new ArchivePolicy(settings.period(), settings.maxSize().toBytes(), disk);
     }
 
     @Bean

@@ -1,11 +1,16 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveService;
+import dev.polyqueue.engine.message.archive.ArchiveUsage;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +53,23 @@ public final class Losses {
         }
         return "messages older than %d seconds expire. The queue has %s"
                 .formatted(declared.settings().retention().toSeconds(), messages(count(present, engine)));
+    }
+
+    /**
+     * The loss from a new archive period; null if there is none. An archive that is turned off keeps its messages.
+     *
+     * @param declared the definition that the queue would get if it were new
+     */
+    public static @Nullable String ofArchive(Queue present, QueueDefinition declared, EngineServices engine) {
+        Duration period = engine.beans().getBean(ArchivePolicy.class).periodOf(declared);
+        long affected = engine.beans().getBean(ArchiveService.class).usage(List.of(present)).values().stream()
+                .filter(usage -> !period.isZero() && usage.period() > period.toMillis())
+                .mapToLong(ArchiveUsage::messages)
+                .sum();
+        return affected == 0
+                ? null
+                : "archived messages older than %d seconds are deleted. The archive has %s"
+                        .formatted(period.toSeconds(), messages(affected));
     }
 
     static boolean shortens(Queue present, QueueDefinition declared) {

@@ -105,7 +105,11 @@ public final class Reconciler {
 
         /** Adds the loss that a key's change brings. */
         public Change<T> losing(String key, Supplier<@Nullable String> how) {
-            return has(key) ? new Change<>(differences, apply, how) : this;
+            return has(key) ? new Change<>(differences, apply, () -> both(loss.get(), how.get())) : this;
+        }
+
+        private static @Nullable String both(@Nullable String first, @Nullable String second) {
+            return first == null ? second : second == null ? first : first + "; " + second;
         }
 
         private boolean has(String key) {

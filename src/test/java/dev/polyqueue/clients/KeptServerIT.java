@@ -88,6 +88,8 @@ class KeptServerIT {
             "moved_delivery",
             "dead_letter_address",
             "payload",
+            "archived_message",
+            "archive_usage",
             "fifo_delivery",
             "fifo_message_group",
             "fifo_deduplication",

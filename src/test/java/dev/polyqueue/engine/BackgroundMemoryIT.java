@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.search.ArchiveCriteria;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -120,7 +121,18 @@ class BackgroundMemoryIT {
         assertThat(get(engine.receiving(origin, 1, 0, 0))).hasSize(1);
         assertThat(engine.receive(origin, 1)).isEmpty();
         SearchCriteria all = new SearchCriteria(
-                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
+                MessageState.ANY,
+                SearchOrder.OLDEST_FIRST,
+                "",
+                List.of(),
+                "",
+                "",
+                "",
+                "",
+                0,
+                Long.MAX_VALUE,
+                ArchiveCriteria.ANY,
+                0);
         List<MessagePosition> seen =
                 server.bean(MessageSearchService.class).next(dead, dead.primary(), all, null, 1).messages().stream()
                         .map(FoundMessage::position)

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.search.ArchiveCriteria;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageQueryService;
@@ -185,7 +186,18 @@ final class EngineFixture {
     /** Where a consumer group's messages are, the oldest first, as the console would find them. */
     List<MessagePosition> positions(Queue queue, ConsumerGroup group) {
         SearchCriteria all = new SearchCriteria(
-                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
+                MessageState.ANY,
+                SearchOrder.OLDEST_FIRST,
+                "",
+                List.of(),
+                "",
+                "",
+                "",
+                "",
+                0,
+                Long.MAX_VALUE,
+                ArchiveCriteria.ANY,
+                0);
         return search.next(queue, group, all, null, 1_000).messages().stream()
                 .map(FoundMessage::position)
                 .toList();

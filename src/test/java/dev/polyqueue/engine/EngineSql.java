@@ -17,8 +17,9 @@ import org.springframework.util.ReflectionUtils;
 final class EngineSql {
 
     /** A regular expression for the tables that Citus distributes. */
-    static final String DISTRIBUTED_TABLE = "(active_consumer_group|delivery|moved_delivery|dead_letter_address|payload"
-            + "|fifo_\\w+|receive_attempt|publication|push|topic_\\w+)\\b";
+    static final String DISTRIBUTED_TABLE =
+            "(active_consumer_group|delivery|moved_delivery|dead_letter_address|payload|archived_message|archive_usage"
+                    + "|fifo_\\w+|receive_attempt|publication|push|topic_\\w+)\\b";
 
     /** Statements that Citus runs on all shards. None of them may be on the path of a message. */
     static final Set<String> ALL_SHARDS =

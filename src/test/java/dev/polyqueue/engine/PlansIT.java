@@ -228,6 +228,14 @@ class PlansIT {
                     "MessageMaintenanceRepository.EXPIRED_FIFO",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence >=")),
             Map.entry("MessageMaintenanceRepository.SETTLED_PAYLOADS", List.of("delivery_shared", "id =")),
+            Map.entry(
+                    "ArchiveSearchRepository.NEWEST_FIRST",
+                    List.of("archived_message_pkey", "archive_id = ROW(finished_at, id) < finished_at >=")),
+            Map.entry(
+                    "ArchiveSearchRepository.OLDEST_FIRST",
+                    List.of("archived_message_pkey", "archive_id = ROW(finished_at, id) > finished_at <")),
+            Map.entry("ArchiveRepository.OLDEST", List.of("archived_message_pkey", "archive_id = finished_at <=")),
+            Map.entry("ArchiveRepository.DELETE", List.of("archived_message_pkey", "archive_id = finished_at = id =")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
     /**
@@ -293,7 +301,7 @@ class PlansIT {
         if (!READ_ALL.contains(statement)) {
             assertThat(plan)
                     .doesNotContainPattern(
-                            "Seq Scan on (delivery|moved_delivery|dead_letter_|payload|fifo_|push|publication|topic_)");
+                            "Seq Scan on (delivery|moved_delivery|dead_letter_|payload|archived_message|archive_usage|fifo_|push|publication|topic_)");
         }
         List<String> wanted = HOT.get(statement);
         if (wanted != null) {

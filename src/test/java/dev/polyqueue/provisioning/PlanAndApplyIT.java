@@ -106,6 +106,36 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     @Test
+    void anArchiveIsSetChangedAndRemovedInEveryApiAndAShorterOneIsALoss() {
+        String file = NAMED + """
+                sqs: {queues: [{name: a%1$s}]}
+                oci: {compartmentId: shop, queues: [{displayName: a%1$s}]}
+                mns: {queues: [{name: a%1$s}]}
+                """;
+        start(file.formatted(", archive: 7d"));
+        String url = server.url() + "/000000000000/a";
+        sqs.sendMessage(send -> send.queueUrl(url).messageBody("finished"));
+        String receipt = sqs.receiveMessage(receive -> receive.queueUrl(url))
+                .messages()
+                .getFirst()
+                .receiptHandle();
+        sqs.deleteMessage(delete -> delete.queueUrl(url).receiptHandle(receipt));
+
+        assertThat(plan(2, file.formatted(", archive: 1h")))
+                .containsOnlyOnce("archived messages older than 3600 seconds are deleted");
+        assertThat(plan(2, file.formatted(", archive: 8d"))).doesNotContain("LOSE");
+        assertThat(plan(1, file.formatted(", archive: 7"))).contains("archive must be off, or a period");
+        assertThat(apply(file.formatted(", archive: off")).lines())
+                .filteredOn(line -> line.contains("archive 7d -> off"))
+                .hasSize(3);
+        assertThat(state().lines())
+                .filteredOn(line -> line.contains("archive:"))
+                .hasSize(3);
+        apply(file.formatted(""));
+        assertThat(state()).doesNotContain("archive");
+    }
+
+    @Test
     void aPlanShowsBothValuesInEveryApiAndNoSecrets() {
         start(NAMED + FileEditsIT.FULL);
 

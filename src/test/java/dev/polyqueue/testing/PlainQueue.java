@@ -77,7 +77,7 @@ public final class PlainQueue {
     public static Queue of(int id, String name) {
         QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", name);
         ConsumerGroup group =
-                new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
+                new ConsumerGroup(id, id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
         QueueDefinition definition = new QueueDefinition(SETTINGS, Map.of(), Map.of());
         return new Queue(id, key, QueueKind.STANDARD, definition, List.of(group), 0, 0, 1);
     }

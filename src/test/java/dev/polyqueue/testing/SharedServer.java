@@ -66,6 +66,8 @@ public enum SharedServer {
             "polyqueue.aws.lenient=true",
             "polyqueue.sns.public-base-url=http://sns.example:4566/",
             "polyqueue.sqs.in-flight-limit=3",
+            "polyqueue.archive.period=1h",
+            "polyqueue.archive.max-size=1MB",
             "polyqueue.sns.filter-timeout=200ms",
             "polyqueue.oci.work-request-delay=1h",
             "polyqueue.forwarded-headers=true",

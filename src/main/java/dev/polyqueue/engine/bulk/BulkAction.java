@@ -6,5 +6,13 @@ public enum BulkAction {
     /** Make hidden messages visible. */
     RELEASE,
     /** Return dead letters to their source queues, as new messages. */
-    REDRIVE
+    REDRIVE,
+    /** Delete messages from the archive. */
+    DELETE_ARCHIVED,
+    /** Send archived messages to their consumer group again, as new messages. */
+    REPLAY;
+
+    public boolean isOnArchive() {
+        return this == DELETE_ARCHIVED || this == REPLAY;
+    }
 }

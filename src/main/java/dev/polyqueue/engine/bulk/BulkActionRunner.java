@@ -5,6 +5,10 @@ import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveRepository;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -23,13 +27,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Deletes, releases or redrives selected messages, in the caller's transaction. */
+/** Deletes, releases, redrives or replays selected messages, in the caller's transaction. */
 @Component
 class BulkActionRunner {
 
     private final SelectedMessageRepository selected;
     private final MessageGroupRepository messageGroups;
     private final MessageTransfer transfer;
+    private final ArchiveRepository archives;
+    private final ArchivePolicy policy;
+    private final MessageReplayer replayer;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
@@ -37,11 +44,17 @@ class BulkActionRunner {
             SelectedMessageRepository selected,
             MessageGroupRepository messageGroups,
             MessageTransfer transfer,
+            ArchiveRepository archives,
+            ArchivePolicy policy,
+            MessageReplayer replayer,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.selected = selected;
         this.messageGroups = messageGroups;
         this.transfer = transfer;
+        this.archives = archives;
+        this.policy = policy;
+        this.replayer = replayer;
         this.commitOrder = commitOrder;
         this.observer = observer;
     }
@@ -59,7 +72,17 @@ class BulkActionRunner {
                 context.destinations(queue, inDeadLetterGroup ? queue.key().name() : null);
         int consumerGroupId = selection.consumerGroup().id();
         BulkStep step = switch (selection.action()) {
-            case DELETE -> step(messages, selected.delete(queue, consumerGroupId, messages, now));
+            case DELETE -> delete(selection, messages, now);
+            case DELETE_ARCHIVED ->
+                step(
+                        messages,
+                        archives.delete(
+                                queue,
+                                selection.consumerGroup(),
+                                messages.stream()
+                                        .map(MessagePosition::archiveKey)
+                                        .toList()));
+            case REPLAY -> replayer.replay(selection, messages);
             case RELEASE -> step(messages, selected.release(queue, consumerGroupId, messages, now));
             case REDRIVE ->
                 inDeadLetterGroup && !queue.isFifo()
@@ -75,6 +98,15 @@ class BulkActionRunner {
             destinations.found().forEach(target -> context.wakeAfterCommit(target, target.primary(), now));
         }
         return step;
+    }
+
+    private BulkStep delete(Selection selection, List<MessagePosition> messages, long now) {
+        Archiving archiving =
+                policy.archiving(ArchiveOutcome.REMOVED, selection.queue(), selection.consumerGroup(), now);
+        List<MessagePosition> some = messages.subList(0, archiving.maxMessages(messages.size()));
+        return step(
+                some,
+                selected.delete(selection.queue(), selection.consumerGroup().id(), some, archiving, now));
     }
 
     private static BulkStep step(List<MessagePosition> messages, Set<Long> changed) {
@@ -162,6 +194,7 @@ class BulkActionRunner {
                                 .toList(),
                         results);
             case REDRIVE -> observer.moved(queue, step.moved());
+            case DELETE_ARCHIVED, REPLAY -> {} // a replay reports its own sends
         }
     }
 }

@@ -75,6 +75,12 @@ class BulkTaskEntity implements Task {
         return before;
     }
 
+    /** Corrects the counts of a finished selection. */
+    void recount(long messages, long skipped) {
+        selected = messages;
+        changed = skipped;
+    }
+
     void enter(Status next, Instant now) {
         status = next;
         progressedAt = now;

@@ -49,10 +49,7 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
     @Override
     public boolean step(BulkTaskEntity entity, long allowance, long now, StepContext context) {
         BulkTask task = entity.toBulkTask();
-        Selection selection = queues.find(task.queue())
-                .flatMap(queue ->
-                        queue.consumerGroup(task.group()).map(group -> new Selection(queue, group, task.action())))
-                .orElse(null);
+        Selection selection = Selection.of(task, queues).orElse(null);
         if (selection == null) {
             entity.enter(Status.FAILED, serviceTime());
             return false;

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,8 +24,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Deletes, releases and redrives selected messages, at once or as a background task. Skips messages that were received,
- * released, deleted or moved since their selection.
+ * Deletes, releases, redrives and replays selected messages, at once or as a background task. Skips messages that were
+ * received, released, deleted or moved since their selection.
  */
 @Service
 public class BulkTaskService {
@@ -36,6 +37,7 @@ public class BulkTaskService {
     private final BulkTaskRepository repository;
     private final SelectedMessageRepository selected;
     private final BulkActionRunner actionRunner;
+    private final ReplayRepository replays;
     private final TaskRunner runner;
     private final QueueCache queues;
     private final ClockRegistry clocks;
@@ -44,12 +46,14 @@ public class BulkTaskService {
             BulkTaskRepository repository,
             SelectedMessageRepository selected,
             BulkActionRunner actionRunner,
+            ReplayRepository replays,
             TaskRunner runner,
             QueueCache queues,
             ClockRegistry clocks) {
         this.repository = repository;
         this.selected = selected;
         this.actionRunner = actionRunner;
+        this.replays = replays;
         this.runner = runner;
         this.queues = queues;
         this.clocks = clocks;
@@ -113,15 +117,33 @@ public class BulkTaskService {
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
             long before = entity.select(messages.size(), skipped, now());
             if (!messages.isEmpty()) {
-                selected.add(task.id(), before, messages);
+                selected.add(
+                        task.id(), before, task.action() == BulkAction.REPLAY ? markWaiting(task, messages) : messages);
             }
         });
     }
 
+    /** The replay itself checks again. This check only makes the count right, which the user sees first. */
+    private List<MessagePosition> markWaiting(BulkTask task, List<MessagePosition> messages) {
+        Set<Long> waiting = Selection.of(task, queues)
+                .map(selection -> replays.stillWaiting(selection, messages))
+                .orElse(Set.of());
+        return messages.stream()
+                .map(message ->
+                        waiting.contains(message.id()) ? SelectedMessageRepository.stillWaiting(message) : message)
+                .toList();
+    }
+
     /** Reports that all messages are selected. */
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public void selected(BulkTask task) {
-        change(task.id(), Set.of(Status.SELECTING), entity -> entity.enter(Status.SELECTED, now()));
+        change(task.id(), Set.of(Status.SELECTING), entity -> {
+            if (task.action() == BulkAction.REPLAY) {
+                SelectedMessageRepository.Sorted sorted = selected.sortForReplay(task.id());
+                entity.recount(sorted.selected(), sorted.skipped());
+            }
+            entity.enter(Status.SELECTED, now());
+        });
     }
 
     /** Fails a task whose selection cannot be completed. The selected messages stay unchanged. */

@@ -7,6 +7,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.DeliveryAttempt.End;
 import dev.polyqueue.engine.message.PackedAttempts;
+import dev.polyqueue.engine.message.archive.ArchiveSql;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -20,7 +22,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -34,9 +38,11 @@ import org.springframework.stereotype.Repository;
 class SelectedMessageRepository {
 
     private static final String DELETE = MessageSql.expand("""
-            DELETE FROM delivery WHERE ${lockedAtPositions}
-            RETURNING id
+            WITH gone AS (DELETE FROM delivery WHERE ${lockedAtPositions} RETURNING *)
+            SELECT id FROM gone
             """);
+
+    private static final String ARCHIVE = ArchiveSql.standard(DELETE);
 
     /**
      * <code>${leaveOneAttempt}</code>: a released message is delivered again, even after its last attempt. Its receive
@@ -85,13 +91,16 @@ class SelectedMessageRepository {
      * visible_at}.
      */
     private static final String FIFO_DELETE = MessageSql.expand("""
-            DELETE FROM fifo_delivery AS message
-            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                         :visibleAt::int8[])
-                  AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-            WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
-            RETURNING message.id
+            WITH gone AS (
+              DELETE FROM fifo_delivery AS message
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                           :visibleAt::int8[]) AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
+              WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
+              RETURNING message.*)
+            SELECT id FROM gone
             """);
+
+    private static final String FIFO_ARCHIVE = ArchiveSql.fifo(FIFO_DELETE);
 
     /** Makes the FIFO messages visible that are unchanged since their selection. */
     private static final String FIFO_RELEASE = MessageSql.expand("""
@@ -119,6 +128,33 @@ class SelectedMessageRepository {
             WHERE message.number > :passed - part.before ORDER BY message.number LIMIT :limit
             """;
 
+    /** Takes the place of the number of replays in a selected position, to leave that message out. */
+    private static final int STILL_WAITING = -1;
+
+    /**
+     * Sorts a selection of archived messages by their order of sending, since they can finish in any order. Of a
+     * message and its replays, it keeps the one that finished first.
+     */
+    private static final String SORT_FOR_REPLAY =
+            MessageSql.expand("""
+            WITH unsorted AS (DELETE FROM bulk_message WHERE task_id = :id RETURNING *),
+            original AS MATERIALIZED (
+              SELECT DISTINCT ON (message.origin) message.*
+              FROM unsorted AS part,
+                unnest(part.buckets, part.visible_at, part.ids, part.sequences, part.message_groups)
+                  AS message(replays, finished_at, id, sequence, origin)
+              ORDER BY message.origin, message.finished_at, message.id),
+            sorted AS (
+              INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
+              SELECT :id, min(number), array_agg(replays ORDER BY number), array_agg(finished_at ORDER BY number),
+                     array_agg(id ORDER BY number), array_agg(sequence ORDER BY number),
+                     array_agg(origin ORDER BY number)
+              FROM (SELECT *, row_number() OVER (ORDER BY sequence, id) - 1 AS number
+                    FROM original WHERE replays <> ${stillWaiting}) AS numbered
+              GROUP BY number / ${perRow})
+            SELECT count(*) AS selected, count(*) FILTER (WHERE replays = ${stillWaiting}) AS skipped FROM original
+            """, Map.of("stillWaiting", STILL_WAITING, "perRow", 1_000));
+
     private static final String COUNT = """
             SELECT before + cardinality(ids) FROM bulk_message WHERE task_id = :id ORDER BY before DESC LIMIT 1
             """;
@@ -127,6 +163,11 @@ class SelectedMessageRepository {
             DELETE FROM bulk_message WHERE task_id IN (
               SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED'))
             """;
+
+    private static final RowMapper<Long> ID = (row, _) -> row.getLong("id");
+
+    /** @param selected includes the skipped messages */
+    record Sorted(long selected, long skipped) {}
 
     private final JdbcClient jdbc;
     private final DeliveryRepository deliveries;
@@ -153,6 +194,19 @@ class SelectedMessageRepository {
                 .param("sequence", longs(messages, MessagePosition::sequence))
                 .param("messageGroup", texts(messages, MessagePosition::messageGroup))
                 .update();
+    }
+
+    /** Marks an archived message whose last replay is still in the queue, so that {@link #sortForReplay} skips it. */
+    static MessagePosition stillWaiting(MessagePosition message) {
+        return new MessagePosition(
+                STILL_WAITING, message.visibleAt(), message.id(), message.sequence(), message.messageGroup(), true);
+    }
+
+    Sorted sortForReplay(String taskId) {
+        return jdbc.sql(SORT_FOR_REPLAY)
+                .param("id", taskId)
+                .query((row, _) -> new Sorted(row.getLong("selected"), row.getLong("skipped")))
+                .single();
     }
 
     /**
@@ -182,10 +236,18 @@ class SelectedMessageRepository {
     }
 
     /** Deletes messages and returns the ids of those that were there. */
-    Set<Long> delete(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
-        return queue.isFifo()
-                ? changeFifo(sql(FIFO_DELETE, queue, seen), queue, consumerGroupId, seen, now)
-                : ids(standard(sql(DELETE, queue, seen), consumerGroupId, seen));
+    Set<Long> delete(Queue queue, int consumerGroupId, List<MessagePosition> seen, Archiving archiving, long now) {
+        if (!queue.isFifo()) {
+            return new HashSet<>(archiving.delete(
+                    DELETE, ARCHIVE, text -> standard(sql(text, queue, seen), consumerGroupId, seen), ID));
+        }
+        return changeFifo(
+                queue,
+                consumerGroupId,
+                seen,
+                now,
+                () -> archiving.delete(
+                        FIFO_DELETE, FIFO_ARCHIVE, text -> fifo(sql(text, queue, seen), consumerGroupId, seen), ID));
     }
 
     /** Makes messages visible and returns the ids of those that were there. */
@@ -199,7 +261,12 @@ class SelectedMessageRepository {
                 .param("attemptChange", PackedAttempts.change(now, End.RELEASED_IN_CONSOLE, now))
                 .param("now", now);
         if (queue.isFifo()) {
-            return changeFifo(release, queue, consumerGroupId, seen, now);
+            return changeFifo(
+                    queue,
+                    consumerGroupId,
+                    seen,
+                    now,
+                    () -> fifo(release, consumerGroupId, seen).query(ID).list());
         }
         // As after a change of visibility, messages of OCI queues return to their original position.
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
@@ -246,21 +313,25 @@ class SelectedMessageRepository {
                 .param("id", longs(seen, MessagePosition::id));
     }
 
+    private static StatementSpec fifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
+        return change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
+                .param("messageGroup", texts(seen, MessagePosition::messageGroup))
+                .param("sequence", longs(seen, MessagePosition::sequence))
+                .param("visibleAt", longs(seen, MessagePosition::visibleAt));
+    }
+
     private Set<Long> changeFifo(
-            StatementSpec change, Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
+            Queue queue, int consumerGroupId, List<MessagePosition> seen, long now, Supplier<List<Long>> change) {
         List<MessageGroupKey> keys = seen.stream()
                 .map(message -> new MessageGroupKey(queue.id(), consumerGroupId, message.messageGroup()))
                 .toList();
         groups.lock(keys);
-        Set<Long> changed = ids(change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
-                .param("messageGroup", texts(seen, MessagePosition::messageGroup))
-                .param("sequence", longs(seen, MessagePosition::sequence))
-                .param("visibleAt", longs(seen, MessagePosition::visibleAt)));
+        Set<Long> changed = new HashSet<>(change.get());
         groups.updateHeads(keys, now);
         return changed;
     }
 
     private static Set<Long> ids(StatementSpec change) {
-        return new HashSet<>(change.query((row, n) -> row.getLong("id")).list());
+        return new HashSet<>(change.query(ID).list());
     }
 }

@@ -2,6 +2,16 @@ package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import java.util.Optional;
 
 /** The consumer group that holds the selected messages, and the action to apply. */
-record Selection(Queue queue, ConsumerGroup consumerGroup, BulkAction action) {}
+record Selection(Queue queue, ConsumerGroup consumerGroup, BulkAction action) {
+
+    /** Empty if the task's queue or consumer group is gone. */
+    static Optional<Selection> of(BulkTask task, QueueCache queues) {
+        return queues.find(task.queue())
+                .flatMap(queue ->
+                        queue.consumerGroup(task.group()).map(group -> new Selection(queue, group, task.action())));
+    }
+}

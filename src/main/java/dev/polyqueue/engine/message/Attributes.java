@@ -11,14 +11,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user the attributes that the sender attached, in the order sent
  * @param system values that the API maintains, such as the sender's ID or a trace header
+ * @param replayOf null unless the message is a replay. No API shows it
  */
-public record Attributes(List<Attribute> user, Map<String, String> system) {
+public record Attributes(
+        List<Attribute> user,
+        Map<String, String> system,
+        @Nullable ReplayOrigin replayOf) {
 
     public static final Attributes NONE = new Attributes(List.of(), Map.of());
 
     public Attributes {
         user = List.copyOf(user);
         system = Map.copyOf(system);
+    }
+
+    public Attributes(List<Attribute> user, Map<String, String> system) {
+        this(user, system, null);
     }
 
     /** The size of the values of the user attributes. */

@@ -11,14 +11,16 @@ import org.jspecify.annotations.Nullable;
  * group, but its messages are received and settled like any others.
  *
  * @param id the key under which its deliveries are stored; a purge assigns a new one
+ * @param archiveId the key under which its finished messages are stored, which a purge keeps
  * @param name unique within the queue
- * @param primary whether this is the default consumer group, which every queue has
+ * @param primary  whether this is the default consumer group, which every queue has
  * @param deadLettersOf for a dead-letter group, the name of the consumer group that it belongs to; otherwise null
  * @param createdAt epoch milliseconds
  * @param modifiedAt when the definition last changed, in epoch milliseconds
  */
 public record ConsumerGroup(
         int id,
+        int archiveId,
         String name,
         boolean primary,
         @Nullable String deadLettersOf,

@@ -13,6 +13,7 @@ import jakarta.persistence.SequenceGenerator;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -29,6 +30,9 @@ class ConsumerGroupEntity {
 
     @ManyToOne(fetch = FetchType.LAZY, optional = false)
     private QueueEntity queue;
+
+    /** Null while the archive has the group's own ID. */
+    private Integer archiveId;
 
     private String name;
     private String deadLettersOf;
@@ -67,6 +71,10 @@ class ConsumerGroupEntity {
         define(definition, modifiedAt);
     }
 
+    void keepArchive(int id) {
+        archiveId = id;
+    }
+
     String name() {
         return name;
     }
@@ -91,6 +99,7 @@ class ConsumerGroupEntity {
     ConsumerGroup toConsumerGroup() {
         return new ConsumerGroup(
                 consumerGroupId,
+                Objects.requireNonNullElse(archiveId, consumerGroupId),
                 name,
                 name.equals(ConsumerGroup.PRIMARY),
                 deadLettersOf,

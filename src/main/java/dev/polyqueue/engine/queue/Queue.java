@@ -5,10 +5,12 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of a queue.
@@ -54,7 +56,8 @@ public record Queue(
 
     /** A copy for overviews of many queues. It and its groups lack tags and long attributes, such as policies. */
     Queue outline() {
-        QueueDefinition outline = new QueueDefinition(settings(), withoutLong(definition.attributes()), Map.of());
+        QueueDefinition outline =
+                definition.withAttributes(withoutLong(definition.attributes())).withTags(Map.of());
         List<ConsumerGroup> groups =
                 allConsumerGroups.stream().map(Queue::outlineOf).toList();
         return new Queue(id, key, kind, outline, groups, createdAt, modifiedAt, version, pauses);
@@ -66,6 +69,7 @@ public record Queue(
                 whole.enabled(), whole.filter(), whole.maxReceiveCount(), withoutLong(whole.attributes()), Map.of());
         return new ConsumerGroup(
                 group.id(),
+                group.archiveId(),
                 group.name(),
                 group.primary(),
                 group.deadLettersOf(),
@@ -202,24 +206,38 @@ public record Queue(
      * @param settings the values that the engine acts on
      * @param attributes values that only the API interprets, stored and returned unchanged
      * @param tags the owner's labels
+     * @param archive how long finished messages are kept; zero for not at all, and null for the server's default
      */
-    public record QueueDefinition(QueueSettings settings, Map<String, String> attributes, Map<String, String> tags) {
+    public record QueueDefinition(
+            QueueSettings settings,
+            Map<String, String> attributes,
+            Map<String, String> tags,
+            @Nullable Duration archive) {
 
         public QueueDefinition {
             attributes = Map.copyOf(attributes);
             tags = Map.copyOf(tags);
         }
 
+        /** The definition of a new queue, whose archive follows the server's default. */
+        public QueueDefinition(QueueSettings settings, Map<String, String> attributes, Map<String, String> tags) {
+            this(settings, attributes, tags, null);
+        }
+
+        public QueueDefinition withArchive(@Nullable Duration value) {
+            return new QueueDefinition(settings, attributes, tags, value);
+        }
+
         public QueueDefinition withSettings(QueueSettings value) {
-            return new QueueDefinition(value, attributes, tags);
+            return new QueueDefinition(value, attributes, tags, archive);
         }
 
         public QueueDefinition withAttributes(Map<String, String> value) {
-            return new QueueDefinition(settings, value, tags);
+            return new QueueDefinition(settings, value, tags, archive);
         }
 
         public QueueDefinition withTags(Map<String, String> value) {
-            return new QueueDefinition(settings, attributes, value);
+            return new QueueDefinition(settings, attributes, value, archive);
         }
     }
 

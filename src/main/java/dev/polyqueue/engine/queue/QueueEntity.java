@@ -69,6 +69,8 @@ class QueueEntity {
 
     private long deduplicationMs;
 
+    private Long archiveMs;
+
     @Enumerated(EnumType.STRING)
     private Bucketing bucketing;
 
@@ -122,6 +124,7 @@ class QueueEntity {
         bucketing = settings.bucketing();
         attributes = definition.attributes();
         tags = definition.tags();
+        archiveMs = definition.archive() == null ? null : definition.archive().toMillis();
         modifiedAt = now;
     }
 
@@ -135,15 +138,17 @@ class QueueEntity {
         }
     }
 
-    /** Adds a removed consumer group back under a new ID, which leaves it without messages. */
+    /** Adds a removed consumer group back under a new ID, which leaves it without messages. It keeps its archive. */
     void addEmpty(ConsumerGroup removed) {
-        consumerGroups.add(new ConsumerGroupEntity(
+        ConsumerGroupEntity empty = new ConsumerGroupEntity(
                 this,
                 removed.name(),
                 removed.deadLettersOf(),
                 removed.definition(),
                 Instant.ofEpochMilli(removed.createdAt()),
-                Instant.ofEpochMilli(removed.modifiedAt())));
+                Instant.ofEpochMilli(removed.modifiedAt()));
+        empty.keepArchive(removed.archiveId());
+        consumerGroups.add(empty);
     }
 
     void remove(ConsumerGroup consumerGroup) {
@@ -206,7 +211,8 @@ class QueueEntity {
                 id,
                 queueKey,
                 kind,
-                new QueueDefinition(settings, attributes, tags),
+                new QueueDefinition(
+                        settings, attributes, tags, archiveMs == null ? null : Duration.ofMillis(archiveMs)),
                 consumerGroups.stream()
                         .map(ConsumerGroupEntity::toConsumerGroup)
                         .sorted(PRIMARY_FIRST)

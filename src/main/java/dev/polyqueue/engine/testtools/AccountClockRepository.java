@@ -5,6 +5,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.message.archive.ArchiveRepository;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
 import java.sql.ResultSet;
@@ -129,11 +130,17 @@ class AccountClockRepository {
 
     private final JdbcClient jdbc;
     private final ShardRunner shardRunner;
+    private final ArchiveRepository archives;
     private final AccountConsumerGroupRepository consumerGroups;
 
-    AccountClockRepository(JdbcClient jdbc, ShardRunner shardRunner, AccountConsumerGroupRepository consumerGroups) {
+    AccountClockRepository(
+            JdbcClient jdbc,
+            ShardRunner shardRunner,
+            AccountConsumerGroupRepository consumerGroups,
+            ArchiveRepository archives) {
         this.jdbc = jdbc;
         this.shardRunner = shardRunner;
+        this.archives = archives;
         this.consumerGroups = consumerGroups;
     }
 
@@ -186,6 +193,7 @@ class AccountClockRepository {
                     .param("lead", leadMillis)
                     .update();
         }
+        archives.moveBack(account, now);
         for (long topicId : jdbc.sql(AccountRepository.TOPICS)
                 .param("account", account)
                 .query((row, n) -> row.getLong("id"))

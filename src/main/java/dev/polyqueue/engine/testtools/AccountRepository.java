@@ -49,13 +49,13 @@ class AccountRepository {
 
     /**
      * Purges all of the account's queues. Marks each consumer group's ID as discarded and assigns a new one, which has
-     * no messages. Maintenance removes the old messages in small steps.
+     * no messages and an empty archive. Maintenance removes the old messages in small steps.
      */
     private static final String PURGE = """
             INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
             SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
-            UPDATE consumer_group SET consumer_group_id = nextval('consumer_group_number'), paused_until = 0
+            UPDATE consumer_group SET consumer_group_id = nextval('consumer_group_number'), paused_until = 0, archive_id = NULL
             WHERE queue_id IN (SELECT id FROM queue WHERE account = :account)
             """;
 

@@ -8,6 +8,9 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.archive.ArchiveRepository;
+import dev.polyqueue.engine.message.archive.ArchiveSql;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.store.MessageSql;
@@ -75,9 +78,11 @@ class DueMessageRepository {
                     AND sent_at <= :now - kept.retention AND NOT ${isDeadLetter(kept)}
                   LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 LIMIT :limit))
-              RETURNING queue_id, id)
+              RETURNING *)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """, KEPT);
+
+    private static final String ARCHIVE_EXPIRED = ArchiveSql.standardInShard(REMOVE_EXPIRED);
 
     /**
      * Locks some FIFO message groups that contain an expired message. Locks them in name order, like all other
@@ -115,14 +120,17 @@ class DueMessageRepository {
                     AND sent_at <= :now - locked.retention AND NOT ${isDeadLetter(locked)}
                   ORDER BY sequence LIMIT :limit FOR UPDATE) AS expired
                 LIMIT :limit))
-              RETURNING queue_id, id)
+              RETURNING *)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
+
+    private static final String ARCHIVE_EXPIRED_FIFO = ArchiveSql.fifo(REMOVE_EXPIRED_FIFO);
 
     private final JdbcClient jdbc;
     private final ShardRunner shardRunner;
     private final AccountConsumerGroupRepository consumerGroups;
     private final MessageGroupRepository messageGroups;
+    private final ArchiveRepository archives;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
@@ -131,12 +139,14 @@ class DueMessageRepository {
             ShardRunner shardRunner,
             AccountConsumerGroupRepository consumerGroups,
             MessageGroupRepository messageGroups,
+            ArchiveRepository archives,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.jdbc = jdbc;
         this.shardRunner = shardRunner;
         this.consumerGroups = consumerGroups;
         this.messageGroups = messageGroups;
+        this.archives = archives;
         this.commitOrder = commitOrder;
         this.observer = observer;
     }
@@ -164,14 +174,18 @@ class DueMessageRepository {
                         (sum, due) -> new Due(sum.visible() + due.visible(), sum.expired() + due.expired()));
     }
 
-    /** Removes a limited number of expired messages, and returns how many. */
+    /** Removes a limited number of expired messages, or else of archived ones, and returns how many. */
     int removeExpired(String account, long now) {
         List<Expired> removed = new ArrayList<>();
+        Archiving archiving = archives.ofExpired(_ -> now).of(account);
         for (Shard<AccountConsumerGroup> shard : shardsOf(account)) {
-            removed.addAll(sql(REMOVE_EXPIRED, shard, now)
-                    .param("limit", MAX_PER_STEP)
-                    .query((row, n) -> Expired.of(row))
-                    .list());
+            removed.addAll(archiving
+                    .in(shard)
+                    .delete(
+                            REMOVE_EXPIRED,
+                            ARCHIVE_EXPIRED,
+                            text -> sql(text, shard, now).param("limit", archiving.maxMessages(MAX_PER_STEP)),
+                            (row, n) -> Expired.of(row)));
             List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
                     .param("limit", MAX_PER_STEP)
                     .query((row, n) -> new Locked(
@@ -184,20 +198,26 @@ class DueMessageRepository {
                     .list();
             if (!locked.isEmpty()) {
                 List<MessageGroupKey> groups = locked.stream().map(Locked::key).toList();
-                removed.addAll(shard.sql(jdbc, REMOVE_EXPIRED_FIFO)
-                        .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
-                        .param("messageGroup", texts(groups, MessageGroupKey::name))
-                        .param("retention", longs(locked, Locked::retention))
-                        .param("deadLetterAfter", ints(locked, Locked::deadLetterAfter))
-                        .param("now", now)
-                        .param("limit", MAX_PER_STEP)
-                        .query((row, n) -> Expired.of(row))
-                        .list());
+                removed.addAll(archiving
+                        .in(shard)
+                        .delete(
+                                REMOVE_EXPIRED_FIFO,
+                                ARCHIVE_EXPIRED_FIFO,
+                                text -> shard.sql(jdbc, text)
+                                        .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
+                                        .param("messageGroup", texts(groups, MessageGroupKey::name))
+                                        .param("retention", longs(locked, Locked::retention))
+                                        .param("deadLetterAfter", ints(locked, Locked::deadLetterAfter))
+                                        .param("now", now)
+                                        .param("limit", archiving.maxMessages(MAX_PER_STEP)),
+                                (row, n) -> Expired.of(row)));
                 messageGroups.updateHeads(groups, now);
             }
         }
         commitOrder.afterCommit(() -> removed.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
-        return removed.stream().mapToInt(queue -> queue.ids().size()).sum();
+        return removed.isEmpty()
+                ? archives.deleteExpired(account, now)
+                : removed.stream().mapToInt(queue -> queue.ids().size()).sum();
     }
 
     private List<Shard<AccountConsumerGroup>> shardsOf(String account) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.time;
 
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.function.Predicate;
 
 /** Keeps a server from expiring anything by a moved clock that another server has reset. */
@@ -12,4 +13,10 @@ public interface ClockGuard {
      * <p>A transaction on a Citus worker cannot hold the clocks, so it must call this again after it has read messages.
      */
     void hold(Predicate<String> accounts);
+
+    /** Like {@link #hold}. Returns false if a clock was set back since the given times were read. */
+    default boolean holdAt(ClockRegistry clocks, Times times, Predicate<String> accounts) {
+        hold(accounts);
+        return times.own().keySet().stream().noneMatch(account -> clocks.now(account) < times.of(account));
+    }
 }

@@ -13,4 +13,9 @@ public interface DiskSpace {
      * @throws org.springframework.dao.DataAccessException for {@link Outage#DISK_FULL} if there is none
      */
     void require(long bytes);
+
+    /** The bytes that the archives may still take; negative when they must give way to new messages. */
+    default long spare() {
+        return Long.MAX_VALUE;
+    }
 }

@@ -15,6 +15,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.core.retry.RetryException;
 import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -26,8 +27,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class TransactionRetry implements MethodInterceptor {
 
+    private static final String SERIALIZATION_FAILURE = "40001";
+
     /** A lock timeout, a deadlock, and a shard that Citus has split while the statement waited for it. */
-    private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01", "40001");
+    private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01", SERIALIZATION_FAILURE);
 
     private static final String UNIQUE_VIOLATION = "23505";
 
@@ -74,6 +77,11 @@ public final class TransactionRetry implements MethodInterceptor {
         } catch (RuntimeException failure) {
             throw isUnavailability(failure) ? new StoreUnavailableException(failure) : failure;
         }
+    }
+
+    /** A failure after which the transaction is repeated, as after a lock conflict. Its cause must be gone by then. */
+    public static RuntimeException repeatBecause(String reason) {
+        return new ConcurrencyFailureException(reason, new SQLException(reason, SERIALIZATION_FAILURE));
     }
 
     /** Whether the database has rolled a transaction back because another one held a lock. */

@@ -64,6 +64,12 @@ final class BundledDiskSpace implements DiskSpace {
         }
     }
 
+    /** Ends before the reserve begins, so that the archives are gone before a send is refused. */
+    @Override
+    public long spare() {
+        return disk.free() - disk.reserve() / 8 * 9;
+    }
+
     private synchronized boolean hasRoom(long bytes, long free) {
         long left = free - 2 * bytes; // written to a table and to the WAL
         if (left >= disk.reserve()) {

@@ -88,7 +88,7 @@ class CurrentScreenBrowserIT {
                 "tail?",
                 ".entries",
                 "search?value=waiting&",
-                "[aria-label='In queues'] .entries",
+                "[aria-label='In queues and archives'] .entries",
                 "topics/SNS/%s/%s/news?".formatted(client.account, Sns.REGION),
                 ".address",
                 client.pathOf("orders.fifo") + "?view=message-groups&",

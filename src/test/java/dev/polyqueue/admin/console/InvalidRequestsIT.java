@@ -60,8 +60,8 @@ class InvalidRequestsIT {
             delimiter = '|',
             value = {
                 "{\"action\": \"delete\", \"strat\": false} | Unknown field strat",
-                "{\"action\": 0} | action must be delete, release or redrive",
-                "{} | action must be delete, release or redrive"
+                "{\"action\": 0} | action must be delete, release, redrive or replay",
+                "{} | action must be delete, release, redrive or replay"
             })
     void aTaskWithAMistakeIsNotStarted(String body, String detail) {
         CLIENT.createQueue("orders");

@@ -26,7 +26,8 @@ class MigrationChecksumsTest {
             Map.entry("V5__receive_identity.sql", "39f928b8"),
             Map.entry("V6__named_files.sql", "87ecde48"),
             Map.entry("V7__attempts.sql", "fd937a9f"),
-            Map.entry("V8__pause.sql", "e0cf2b66"));
+            Map.entry("V8__pause.sql", "e0cf2b66"),
+            Map.entry("V9__archive.sql", "4412b2be"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

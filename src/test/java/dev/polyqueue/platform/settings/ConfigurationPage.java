@@ -51,6 +51,7 @@ final class ConfigurationPage {
             Map.entry("polyqueue.push", "Pushes to HTTP endpoints"),
             Map.entry("polyqueue.invoke", "Lambda invocations"),
             Map.entry("polyqueue.oidc", "OpenID Connect"),
+            Map.entry("polyqueue.archive", "Archives"),
             Map.entry("polyqueue.metrics", "Metrics"),
             Map.entry("polyqueue.tracing", "Traces"));
 

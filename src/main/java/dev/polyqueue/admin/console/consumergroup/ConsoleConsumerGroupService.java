@@ -9,6 +9,7 @@ import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.search.ArchiveCriteria;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
@@ -45,6 +46,7 @@ class ConsoleConsumerGroupService {
             "",
             0,
             Long.MAX_VALUE,
+            ArchiveCriteria.ANY,
             4 * MessageView.PREVIEW_LENGTH);
 
     private final QueueCatalog catalog;
@@ -108,10 +110,7 @@ class ConsoleConsumerGroupService {
 
     private TriedMessage tried(Queue queue, FoundMessage found, AttributeFilter filter) {
         MessageView view = MessageView.inList(
-                queue,
-                apis.messageId(queue, found.message().id()),
-                found,
-                found.position().visibleAt());
+                queue, apis.of(queue), found, found.position().visibleAt());
         return new TriedMessage(
                 view.id(),
                 view.body() == null ? "" : view.body(),

@@ -7,8 +7,11 @@ import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveService;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -39,19 +42,31 @@ class AllQueuesSearchService {
     /** No further queue is searched after this time. The client then requests the rest. */
     private static final Duration MAX_TIME = Duration.ofMillis(500);
 
-    /** The ID of the consumer group to continue with, and optionally the key of the last message read there. */
-    private static final Pattern CURSOR = Pattern.compile("([0-9]{1,9})(?::(.+))?");
+    /**
+     * The ID of the consumer group to continue with, after an {@code a} for its archive, and optionally the key of the
+     * last message read there.
+     */
+    private static final Pattern CURSOR = Pattern.compile("(a?)([0-9]{1,9})(?::(.+))?");
 
     private final QueueCatalog catalog;
     private final MessageBrowseService search;
     private final MessageSearchService messages;
+    private final ArchiveService archives;
+    private final ArchivePolicy policy;
     private final ApiRegistry apis;
 
     AllQueuesSearchService(
-            QueueCatalog catalog, MessageBrowseService search, MessageSearchService messages, ApiRegistry apis) {
+            QueueCatalog catalog,
+            MessageBrowseService search,
+            MessageSearchService messages,
+            ArchiveService archives,
+            ArchivePolicy policy,
+            ApiRegistry apis) {
         this.catalog = catalog;
         this.search = search;
         this.messages = messages;
+        this.archives = archives;
+        this.policy = policy;
         this.apis = apis;
     }
 
@@ -65,8 +80,8 @@ class AllQueuesSearchService {
                     "This search covers all of an account's queues, so it does not accept api, region or group,"
                             + " nor except");
         }
-        int firstId = Integer.parseInt(cursor.group(1));
-        MessagePosition position = MessageKeys.parseCursor(cursor.group(2));
+        Place first = new Place(!cursor.group(1).isEmpty(), Integer.parseInt(cursor.group(2)));
+        MessagePosition position = MessageKeys.parseCursor(cursor.group(3));
         Map<Provider, ConsoleMessageFilter> filters = apis.all().stream()
                 .collect(
                         Collectors.toMap(QueueAdminAdapter::provider, api -> ConsoleMessageFilter.of(parameters, api)));
@@ -74,14 +89,12 @@ class AllQueuesSearchService {
         List<Entry> queues = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()))
                 .toList();
-        Set<Integer> withMessages =
-                messages.groupsWithMessages(queues.stream().map(Entry::queue).toList());
-        Deque<Target> targets = queues.stream()
-                .flatMap(entry -> entry.queue().allConsumerGroups().stream().map(each -> new Target(entry, each)))
-                .filter(target -> target.id() >= firstId && withMessages.contains(target.id()))
-                .sorted(Comparator.comparingInt(Target::id))
+        MessageState state = filters.values().iterator().next().criteria().state();
+        Deque<Target> targets = targets(queues, state)
+                .filter(target -> Place.ORDER.compare(target.place(), first) >= 0)
+                .sorted(Comparator.comparing(Target::place, Place.ORDER))
                 .collect(Collectors.toCollection(ArrayDeque::new));
-        boolean resumes = !targets.isEmpty() && targets.element().id() == firstId;
+        boolean resumes = !targets.isEmpty() && targets.element().place().equals(first);
         List<SearchResult> results = new ArrayList<>();
         String next = searchInTurn(targets, filters, resumes ? position : null, limit, results);
         long remaining = targets.stream()
@@ -91,12 +104,49 @@ class AllQueuesSearchService {
         return new SearchResults(results, queues.size(), remaining, next);
     }
 
-    /** A consumer group to search. Searching them by ID keeps a cursor valid while queues are created and deleted. */
-    private record Target(Entry entry, ConsumerGroup consumerGroup) {
+    /**
+     * A target's place in the search. Searching by ID keeps a cursor valid while queues are created and deleted. The
+     * archives come last, so that a message is not missed if it finishes meanwhile.
+     */
+    private record Place(boolean archived, int consumerGroupId) {
 
-        int id() {
-            return consumerGroup.id();
+        static final Comparator<Place> ORDER =
+                Comparator.comparing(Place::archived).thenComparingInt(Place::consumerGroupId);
+
+        String cursor() {
+            return (archived ? "a" : "") + consumerGroupId;
         }
+    }
+
+    /** A consumer group to search, or its archive. */
+    private record Target(Entry entry, ConsumerGroup consumerGroup, boolean archived) {
+
+        Place place() {
+            return new Place(archived, consumerGroup.id());
+        }
+    }
+
+    /** Leaves out the consumer groups and archives that cannot have a message in the given state. */
+    private Stream<Target> targets(List<Entry> entries, MessageState state) {
+        List<Queue> queues = entries.stream().map(Entry::queue).toList();
+        Set<Integer> withMessages = state == MessageState.ARCHIVED ? Set.of() : messages.groupsWithMessages(queues);
+        boolean withArchives = state == MessageState.ANY || state == MessageState.ARCHIVED;
+        Set<Integer> withArchived = withArchives ? archives.usage(queues).keySet() : Set.of();
+        List<Target> targets = new ArrayList<>();
+        for (Entry entry : entries) {
+            boolean archivesNew =
+                    withArchives && !policy.periodOf(entry.queue()).isZero();
+            for (ConsumerGroup group : entry.queue().allConsumerGroups()) {
+                boolean hasMessages = withMessages.contains(group.id());
+                if (hasMessages) {
+                    targets.add(new Target(entry, group, false));
+                }
+                if (withArchived.contains(group.id()) || (hasMessages && archivesNew)) {
+                    targets.add(new Target(entry, group, true));
+                }
+            }
+        }
+        return targets.stream();
     }
 
     /**
@@ -117,10 +167,15 @@ class AllQueuesSearchService {
             Queue queue = target.entry.queue();
             ConsoleMessageFilter filter =
                     Objects.requireNonNull(filters.get(queue.key().provider()));
-            MessagePage found = search.page(queue, target.consumerGroup, filter, position, limit - results.size());
+            MessagePage found = search.page(
+                    queue,
+                    target.consumerGroup,
+                    target.archived ? filter.inArchive() : filter,
+                    position,
+                    limit - results.size());
             found.messages().forEach(message -> results.add(result(target, found.now(), message)));
             if (found.next() != null) {
-                return target.id() + ":" + found.next();
+                return target.place().cursor() + ":" + found.next();
             }
             targets.remove();
             position = null;
@@ -128,7 +183,7 @@ class AllQueuesSearchService {
                 break;
             }
         }
-        return targets.isEmpty() ? null : String.valueOf(targets.element().id());
+        return targets.isEmpty() ? null : targets.element().place().cursor();
     }
 
     private SearchResult result(Target target, Instant now, MessageView message) {

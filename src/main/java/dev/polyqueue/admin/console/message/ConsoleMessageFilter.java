@@ -4,6 +4,8 @@ import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.message.search.ArchiveCriteria;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
@@ -53,7 +55,10 @@ public record ConsoleMessageFilter(
             "messageGroup",
             "source",
             "sentAfter",
-            "sentBefore");
+            "sentBefore",
+            "finishedAfter",
+            "finishedBefore",
+            "outcome");
 
     private static final String FIELD = "body.";
     private static final String ATTRIBUTE = "attribute.";
@@ -112,7 +117,7 @@ public record ConsoleMessageFilter(
                 throw new InvalidRequestException("Unknown parameter " + name
                         + ". You can filter messages by search, state, sentAfter, sentBefore, messageGroup,"
                         + " source, bodyContains, body.<field>, attribute.<name>, withoutAttribute,"
-                        + " withoutSource and except");
+                        + " withoutSource, except, finishedAfter, finishedBefore and outcome");
             }
         }
         String messageGroup = parameters.getOrDefault("messageGroup", "");
@@ -128,8 +133,16 @@ public record ConsoleMessageFilter(
             needsBody = true;
         }
         List<String> fields = fields(parameters.getOrDefault("field", ""));
+        ArchiveCriteria archive = new ArchiveCriteria(
+                time("finishedAfter", parameters.get("finishedAfter"), 0),
+                time("finishedBefore", parameters.get("finishedBefore"), Long.MAX_VALUE),
+                outcome(parameters.getOrDefault("outcome", "")));
+        MessageState state = state(parameters.get("state"));
+        if (!archive.equals(ArchiveCriteria.ANY) && state != MessageState.ARCHIVED) {
+            throw new InvalidRequestException("finishedAfter, finishedBefore and outcome need state=archived");
+        }
         SearchCriteria criteria = new SearchCriteria(
-                state(parameters.get("state")),
+                state,
                 order(parameters.get("order")),
                 search,
                 ids,
@@ -139,6 +152,7 @@ public record ConsoleMessageFilter(
                 parameters.getOrDefault("source", ""),
                 time("sentAfter", parameters.get("sentAfter"), 0),
                 time("sentBefore", parameters.get("sentBefore"), Long.MAX_VALUE),
+                archive,
                 needsBody || !fields.isEmpty() ? ALL_BYTES : PREVIEW_BYTES);
         return new ConsoleMessageFilter(criteria, exact, needsBody, searched, fields);
     }
@@ -149,18 +163,17 @@ public record ConsoleMessageFilter(
      * @param bodies whether to read the bodies even if the filter does not need them
      */
     public ConsoleMessageFilter withOrder(SearchOrder order, boolean bodies) {
-        SearchCriteria other = new SearchCriteria(
-                criteria.state(),
-                order,
-                criteria.text(),
-                criteria.ids(),
-                criteria.inBody(),
-                criteria.inAttributes(),
-                criteria.messageGroup(),
-                criteria.source(),
-                criteria.sentFrom(),
-                criteria.sentUntil(),
-                bodies || needsBody ? ALL_BYTES : 0);
+        SearchCriteria other = criteria.with(criteria.state(), order, bodies || needsBody ? ALL_BYTES : 0);
+        return new ConsoleMessageFilter(other, exact, needsBody, searched, fields);
+    }
+
+    public boolean isOfArchive() {
+        return criteria.state() == MessageState.ARCHIVED;
+    }
+
+    /** Returns a filter for archived messages that meet the same conditions. */
+    ConsoleMessageFilter inArchive() {
+        SearchCriteria other = criteria.with(MessageState.ARCHIVED, criteria.order(), criteria.bodyBytes());
         return new ConsoleMessageFilter(other, exact, needsBody, searched, fields);
     }
 
@@ -202,7 +215,19 @@ public record ConsoleMessageFilter(
             case "visible" -> MessageState.VISIBLE;
             case "inFlight" -> MessageState.IN_FLIGHT;
             case "delayed" -> MessageState.DELAYED;
-            default -> throw new InvalidRequestException("state must be visible, inFlight or delayed, not " + name);
+            case "archived" -> MessageState.ARCHIVED;
+            default ->
+                throw new InvalidRequestException("state must be visible, inFlight, delayed or archived, not " + name);
+        };
+    }
+
+    private static @Nullable ArchiveOutcome outcome(String name) {
+        return switch (name) {
+            case "" -> null;
+            case "deleted" -> ArchiveOutcome.DELETED;
+            case "expired" -> ArchiveOutcome.EXPIRED;
+            case "removed" -> ArchiveOutcome.REMOVED;
+            default -> throw new InvalidRequestException("outcome must be deleted, expired or removed, not " + name);
         };
     }
 

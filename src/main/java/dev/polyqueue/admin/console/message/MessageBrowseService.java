@@ -79,7 +79,11 @@ class MessageBrowseService {
         if (found.isPresent()) {
             DeadLetterCause cause =
                     DeadLetterCause.of(found.get().message(), chosen).orElse(null);
-            return MessageView.complete(queue, id, found.get(), clocks.now(queue.account()), body, events, cause);
+            return MessageView.complete(
+                    queue, apis.of(queue), found.get(), clocks.now(queue.account()), body, events, cause);
+        }
+        if (position.archived()) {
+            throw InvalidRequestException.notFound("Message " + id + " is no longer in the archive");
         }
         if (history == null || events == null || events.isEmpty()) {
             throw InvalidRequestException.notFound(
@@ -104,6 +108,9 @@ class MessageBrowseService {
             ConsoleMessageFilter filter,
             @Nullable MessagePosition after,
             int limit) {
+        if (after != null && after.archived() != filter.isOfArchive()) {
+            throw new InvalidRequestException("after must come from a search for the same state");
+        }
         Deadline deadline = Deadline.after(MAX_TIME);
         List<MessageView> messages = new ArrayList<>();
         MessagePosition end = after;
@@ -121,8 +128,7 @@ class MessageBrowseService {
             for (FoundMessage found : step.messages()) {
                 unused--;
                 if (filter.exact().test(found.message())) {
-                    messages.add(MessageView.inList(
-                            queue, apis.messageId(queue, found.message().id()), found, now, filter));
+                    messages.add(MessageView.inList(queue, apis.of(queue), found, now, filter));
                 } else {
                     rejected++;
                 }

@@ -96,7 +96,7 @@ class MessageGroupService {
     }
 
     private MessageView view(Queue queue, FoundMessage found, long now) {
-        return MessageView.inList(queue, apis.messageId(queue, found.message().id()), found, now);
+        return MessageView.inList(queue, apis.of(queue), found, now);
     }
 
     private static @Nullable String holder(FoundMessage blocker) {

@@ -11,16 +11,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts between the position of a message and its {@code key} in requests and responses:
  * {@code bucket.visibleAt.id}, followed in a FIFO queue by {@code .sequence.group}, with the message group in Base64.
+ * An archived message has {@code a}, followed by {@code replays.finishedAt.id.sequence}.
  */
 public final class MessageKeys {
 
     private static final Pattern KEY = Pattern.compile(
             "(-?[0-9]{1,10})\\.(-?[0-9]{1,19})\\.([0-9]{1,19})(?:\\.([0-9]{1,19})\\.([A-Za-z0-9_-]+))?");
 
+    private static final Pattern ARCHIVED =
+            Pattern.compile("a([0-9]{1,9})\\.([0-9]{1,19})\\.([0-9]{1,19})\\.([0-9]{1,19})");
+
     private MessageKeys() {}
 
     public static String format(MessagePosition position) {
         String key = position.bucket() + "." + position.visibleAt() + "." + position.id();
+        if (position.archived()) {
+            return "a" + key + "." + position.sequence();
+        }
         return position.messageGroup().isEmpty()
                 ? key
                 : key + "." + position.sequence() + "."
@@ -40,16 +47,18 @@ public final class MessageKeys {
     }
 
     private static MessagePosition parse(String name, String key) {
-        Matcher parts = KEY.matcher(key);
+        boolean archived = key.startsWith("a");
+        Matcher parts = (archived ? ARCHIVED : KEY).matcher(key);
         if (parts.matches()) {
             try {
-                String group = parts.group(5);
+                String group = archived ? null : parts.group(5);
                 return new MessagePosition(
                         Integer.parseInt(parts.group(1)),
                         Long.parseLong(parts.group(2)),
                         Long.parseLong(parts.group(3)),
-                        group == null ? 0 : Long.parseLong(parts.group(4)),
-                        group == null ? "" : new String(Base64.getUrlDecoder().decode(group), StandardCharsets.UTF_8));
+                        parts.group(4) == null ? 0 : Long.parseLong(parts.group(4)),
+                        group == null ? "" : new String(Base64.getUrlDecoder().decode(group), StandardCharsets.UTF_8),
+                        archived);
             } catch (IllegalArgumentException invalid) {
                 // refused below
             }

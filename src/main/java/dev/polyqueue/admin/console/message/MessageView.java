@@ -5,9 +5,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.TracedMessage;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.ReplayOrigin;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageState;
@@ -38,9 +40,11 @@ import org.springframework.util.StringUtils;
  * @param fields in a list, the values of the requested JSON fields by path, each at most 300 characters
  * @param binary whether {@code body} is Base64 because the body is not text
  * @param size the size of the whole body in bytes
- * @param visibleAt when the message becomes or became visible
+ * @param visibleAt when the message becomes or became visible; absent if it is archived
  * @param deduplicationId absent in a list, and in OCI Queue, which does not keep it
  * @param deadLetterSource the queue that it was dead-lettered from
+ * @param archived how it ended; absent unless it is archived
+ * @param replayOf the ID of the message that it repeats; absent unless it is a replay
  * @param attributes the attributes that the sender set; absent in a list
  * @param systemAttributes the attributes that the API set; absent in a list
  * @param attempts the first and the latest attempts, oldest first, including those that made it a dead letter; absent
@@ -68,6 +72,8 @@ public record MessageView(
         @Nullable String channel,
         @Nullable Integer priority,
         @Nullable String deadLetterSource,
+        @Nullable ArchivedView archived,
+        @Nullable String replayOf,
         @Nullable List<AttributeView> attributes,
         @Nullable Map<String, String> systemAttributes,
         @Nullable List<AttemptView> attempts,
@@ -90,6 +96,8 @@ public record MessageView(
         IN_FLIGHT,
         @JsonProperty("delayed")
         DELAYED,
+        @JsonProperty("archived")
+        ARCHIVED,
         @JsonProperty("gone")
         GONE;
 
@@ -97,6 +105,7 @@ public record MessageView(
             return switch (state) {
                 case IN_FLIGHT -> IN_FLIGHT;
                 case DELAYED -> DELAYED;
+                case ARCHIVED -> ARCHIVED;
                 default -> VISIBLE;
             };
         }
@@ -111,10 +120,10 @@ public record MessageView(
     }
 
     /** @param now the time on the account's clock */
-    public static MessageView inList(Queue queue, String id, FoundMessage found, long now) {
+    public static MessageView inList(Queue queue, QueueAdminAdapter api, FoundMessage found, long now) {
         return of(
                 queue,
-                id,
+                api,
                 found,
                 now,
                 PREVIEW_LENGTH,
@@ -130,14 +139,15 @@ public record MessageView(
     }
 
     /** Includes the excerpt and the JSON fields that the filter asks for. */
-    static MessageView inList(Queue queue, String id, FoundMessage found, long now, ConsoleMessageFilter filter) {
+    static MessageView inList(
+            Queue queue, QueueAdminAdapter api, FoundMessage found, long now, ConsoleMessageFilter filter) {
         byte[] body = found.message().body();
         Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();
         String excerpt = searched == null ? null : searched.excerpt(body);
         return of(
                 queue,
-                id,
+                api,
                 found,
                 now,
                 PREVIEW_LENGTH,
@@ -155,7 +165,7 @@ public record MessageView(
     /** @param now the time on the account's clock */
     static MessageView complete(
             Queue queue,
-            String id,
+            QueueAdminAdapter api,
             FoundMessage found,
             long now,
             boolean withBody,
@@ -164,7 +174,7 @@ public record MessageView(
         Message message = found.message();
         return of(
                 queue,
-                id,
+                api,
                 found,
                 now,
                 withBody ? Integer.MAX_VALUE : 0,
@@ -181,11 +191,11 @@ public record MessageView(
 
     /** The complete message without its decoded body and history, for an export file. */
     public static MessageView exported(
-            Queue queue, String id, FoundMessage found, long now, @Nullable String deduplicationId) {
+            Queue queue, QueueAdminAdapter api, FoundMessage found, long now, @Nullable String deduplicationId) {
         Message message = found.message();
         return of(
                 queue,
-                id,
+                api,
                 found,
                 now,
                 Integer.MAX_VALUE,
@@ -271,6 +281,8 @@ public record MessageView(
                 hasChannels ? group : null,
                 null,
                 null,
+                null,
+                null,
                 attributes == null ? null : attributes(attributes),
                 attributes == null ? null : systemAttributes(attributes),
                 null,
@@ -286,7 +298,7 @@ public record MessageView(
 
     private static MessageView of(
             Queue queue,
-            String id,
+            QueueAdminAdapter api,
             FoundMessage found,
             long now,
             int maxCharacters,
@@ -302,9 +314,10 @@ public record MessageView(
         Message message = found.message();
         String text = text(message.body(), message.body().length < found.size());
         String body = text == null ? Base64.getEncoder().encodeToString(message.body()) : text;
+        ReplayOrigin origin = message.attributes().replayOf();
         String channel = message.channel() == null ? null : message.channel().name();
         return new MessageView(
-                id,
+                api.messageId(message.id()),
                 MessageKeys.format(found.position()),
                 State.of(found.state(now)),
                 maxCharacters == 0 ? null : truncate(body, maxCharacters),
@@ -314,7 +327,9 @@ public record MessageView(
                 text == null ? true : null,
                 found.size(),
                 Instant.ofEpochMilli(message.sentAt()),
-                Instant.ofEpochMilli(found.position().visibleAt()),
+                found.position().archived()
+                        ? null
+                        : Instant.ofEpochMilli(found.position().visibleAt()),
                 found.receiveCount(),
                 found.firstReceivedAt() == 0 ? null : Instant.ofEpochMilli(found.firstReceivedAt()),
                 queue.hasFifoChannels() ? null : messageGroup(message),
@@ -322,6 +337,8 @@ public record MessageView(
                 queue.hasFifoChannels() ? message.messageGroup() : channel,
                 priority(message),
                 message.deadLetterSource(),
+                ArchivedView.of(found),
+                origin == null ? null : api.messageId(origin.id()),
                 attributes,
                 systemAttributes,
                 attempts,

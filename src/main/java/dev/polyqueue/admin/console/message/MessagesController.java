@@ -36,6 +36,10 @@ class MessagesController {
      * envelopes. {@code field=customer.id,total} returns the values of up to 10 fields. {@code except} leaves out
      * messages by their IDs, separated by commas.
      *
+     * <p>{@code state=archived} selects the archive instead, sorted by when the messages finished. There,
+     * {@code finishedAfter} and {@code finishedBefore} limit the search to a period, which also makes it quicker, and
+     * {@code outcome} is {@code deleted}, {@code expired} or {@code removed}.
+     *
      * <p>If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are
      * listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
      *

@@ -25,8 +25,8 @@ class SearchController {
 
     /**
      * Searches the messages in all queues without receiving them. Selects messages the same way as
-     * {@code listMessages}: by {@code search}, {@code body.<path>}, {@code attribute.<name>} and so on. To find
-     * messages that were already consumed, use {@code listTail}.
+     * {@code listMessages}: by {@code search}, {@code body.<path>}, {@code attribute.<name>} and so on. Without a
+     * {@code state}, it searches the archives too, after the queues.
      *
      * <p>Within a second, a long search returns whatever it has found so far, which can be nothing. As long as the
      * response includes {@code next}, repeat the request with that value as {@code after}.

@@ -15,6 +15,8 @@ import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.QueueEditor;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -29,6 +31,7 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +58,8 @@ class ConsoleQueueService {
     private final MessageService messages;
     private final MoveTaskService redrives;
     private final BulkTaskService tasks;
+    private final ArchivePolicy archivePolicy;
+    private final ArchiveService archives;
     private final FunctionCatalog functions;
     private final ClockRegistry clocks;
     private final ApiRegistry apis;
@@ -69,6 +74,8 @@ class ConsoleQueueService {
             MessageService messages,
             MoveTaskService redrives,
             BulkTaskService tasks,
+            ArchivePolicy archivePolicy,
+            ArchiveService archives,
             FunctionCatalog functions,
             ClockRegistry clocks,
             ApiRegistry apis,
@@ -81,6 +88,8 @@ class ConsoleQueueService {
         this.messages = messages;
         this.redrives = redrives;
         this.tasks = tasks;
+        this.archivePolicy = archivePolicy;
+        this.archives = archives;
         this.functions = functions;
         this.clocks = clocks;
         this.apis = apis;
@@ -146,6 +155,7 @@ class ConsoleQueueService {
                 groups,
                 mappings,
                 topics.isDeadLetterQueue(queue.key()),
+                ArchiveView.of(queue, archivePolicy, archives, clocks.now(queue.account())),
                 latestTasks,
                 redrive);
     }
@@ -195,7 +205,9 @@ class ConsoleQueueService {
 
     QueueView create(
             QueueApi api, @Nullable String account, @Nullable String region, Map<String, @Nullable Object> attributes) {
+        ArchivePeriod archive = ArchivePeriod.take(attributes);
         QueueKey created = editor(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
+        setArchive(created, archive);
         catalog.refresh();
         Queue queue = catalog.find(new QueueReference(created.name(), api, created.account(), created.region()));
         return QueueView.of(catalog.currentEntry(queue), null, counts, catalog);
@@ -203,8 +215,19 @@ class ConsoleQueueService {
 
     void change(QueueReference reference, Map<String, @Nullable Object> attributes, boolean mergeTags) {
         Queue queue = catalog.findToChange(reference);
-        editor(queue.key().provider()).change(queue, mergeTags ? withPresentTags(attributes, queue) : attributes);
+        ArchivePeriod archive = ArchivePeriod.take(attributes);
+        if (archive == null || !attributes.isEmpty()) {
+            editor(queue.key().provider()).change(queue, mergeTags ? withPresentTags(attributes, queue) : attributes);
+        }
+        setArchive(queue.key(), archive);
         catalog.refresh();
+    }
+
+    /** The APIs have no request for this setting, so their editors cannot pass it on. */
+    private void setArchive(QueueKey queue, @Nullable ArchivePeriod archive) {
+        if (archive != null) {
+            queues.change(queue, archive::applyTo);
+        }
     }
 
     private static Map<String, @Nullable Object> withPresentTags(

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributeTypes the types of message attributes; empty if attributes are untyped
  * @param copyTo the queue that also gets what is sent to this one; absent if there is none
  * @param moveTo the queue that gets it instead; absent if there is none
+ * @param archive what it keeps of its finished messages
  * @param tasks the latest bulk tasks, newest first
  * @param redrive the latest redrive of its messages; absent if there was none
  */
@@ -51,6 +52,7 @@ record QueueDetails(
         List<String> attributeTypes,
         @Nullable String copyTo,
         @Nullable String moveTo,
+        ArchiveView archive,
         List<TaskView> tasks,
         @Nullable RedriveView redrive) {
 
@@ -62,6 +64,7 @@ record QueueDetails(
             List<ConsumerGroupView> groups,
             List<MappingView> mappings,
             boolean subscriptionDeadLetters,
+            ArchiveView archive,
             List<TaskView> tasks,
             @Nullable MoveTask redrive) {
         var settings = queue.settings();
@@ -86,6 +89,7 @@ record QueueDetails(
                 api.attributeTypes(),
                 Forwarding.COPY_TO.target(queue).map(QueueKey::name).orElse(null),
                 Forwarding.MOVE_TO.target(queue).map(QueueKey::name).orElse(null),
+                archive,
                 tasks,
                 redrive == null ? null : RedriveView.of(redrive));
     }

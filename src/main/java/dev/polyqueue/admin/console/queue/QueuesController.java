@@ -111,7 +111,7 @@ class QueuesController {
     }
 
     /**
-     * Deletes all messages in a queue.
+     * Deletes all messages in a queue. They are not archived, and the archive keeps what it has.
      *
      * @param group purge only this consumer group or dead-letter group
      */

@@ -33,7 +33,7 @@ final class ExportConverter {
         long remainingMillis = found.position().visibleAt() - now;
         return new ExportedMessage(
                 api.api().name(),
-                MessageView.exported(queue, id, found, now, deduplicationId(found.message(), id)),
+                MessageView.exported(queue, api, found, now, deduplicationId(found, id)),
                 found.state(now) == MessageState.DELAYED ? (remainingMillis + 999) / 1000 : null);
     }
 
@@ -41,10 +41,14 @@ final class ExportConverter {
      * An import sends all messages within one deduplication window, so each needs an ID of its own. The message ID
      * replaces one that is repeated, derived from the body or, as in OCI Queue, not kept.
      */
-    private @Nullable String deduplicationId(Message message, String messageId) {
+    private @Nullable String deduplicationId(FoundMessage found, String messageId) {
+        Message message = found.message();
         String original = MessageView.deduplicationId(message);
         if (original == null) {
             return queue.hasFifoChannels() ? messageId : null;
+        }
+        if (found.position().archived()) {
+            return messageId; // an archive spans many windows, and has too many IDs to remember
         }
         long hash = UUID.nameUUIDFromBytes(original.getBytes(StandardCharsets.UTF_8))
                 .getMostSignificantBits();

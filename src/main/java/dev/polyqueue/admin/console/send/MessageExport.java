@@ -48,7 +48,10 @@ final class MessageExport {
     private Optional<byte[]> lines(SearchPage step) {
         StringBuilder lines = new StringBuilder();
         for (FoundMessage found : step.messages()) {
-            if (isWanted.test(found.message()) && written.add(found.message().id())) {
+            // Only a message that moves can be read twice
+            if (isWanted.test(found.message())
+                    && (found.position().archived()
+                            || written.add(found.message().id()))) {
                 lines.append(JSON.writeValueAsString(converter.apply(found))).append('\n');
             }
         }

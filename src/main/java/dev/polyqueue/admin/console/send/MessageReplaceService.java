@@ -45,6 +45,9 @@ class MessageReplaceService {
     Replacement replace(
             QueueReference reference, String key, @Nullable String group, boolean toSource, OutgoingMessage message) {
         MessagePosition position = MessageKeys.parse(key);
+        if (position.archived()) {
+            throw new InvalidRequestException("An archived message cannot be replaced. Replay it, or send a new one");
+        }
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         FoundMessage original = search.find(queue, chosen, position, false)

@@ -8,11 +8,11 @@ import java.util.List;
  * An action on selected messages.
  *
  * @param action {@code release} makes hidden messages visible, and {@code redrive} returns dead letters to the
- *     queue that they came from
+ *     queue that they came from. {@code replay} sends archived messages again
  * @param messages the keys of 1 to 1,000 messages
  */
 record ActionRequest(
-        @NotNull(message = "must be delete, release or redrive")
+        @NotNull(message = "must be delete, release, redrive or replay")
         MessageAction action,
 
         @NotNull(message = ActionRequest.KEY_COUNT) @Size(min = 1, max = 1_000, message = ActionRequest.KEY_COUNT)

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Deletes, releases and redrives selected messages, or all that match a search. */
+/** Deletes, releases, redrives and replays selected messages, or all that match a search. */
 @Tag(name = "Messages")
 @RestController
 @ConditionalOnConsole
@@ -36,7 +36,7 @@ class BulkController {
     }
 
     /**
-     * Deletes, releases or redrives the selected messages. Messages that were received, moved or deleted since
+     * Deletes, releases, redrives or replays the selected messages. Messages that were received, moved or deleted since
      * {@code listMessages} are skipped. Redriven messages return to the queue that they were dead-lettered from, as
      * new messages.
      *
@@ -55,10 +55,14 @@ class BulkController {
     }
 
     /**
-     * Deletes, releases or redrives all matching messages. Selects messages the same way as {@code listMessages}, and
+     * Deletes, releases, redrives or replays all matching messages. Selects them like {@code listMessages}, and
      * then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are
      * messages in flight, unless you release them or select them with {@code state=inFlight}. They count as
      * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
+     *
+     * <p>A replay sends archived messages to their own consumer group again, as new messages, in the order in which
+     * they were first sent. A message and its archived replays count as one. It is skipped while its last replay is
+     * still in the queue.
      *
      * @param asOf the {@code now} of the list that you looked at. Messages that arrived or were received later are left
      *     alone

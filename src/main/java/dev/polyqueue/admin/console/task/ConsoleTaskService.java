@@ -15,6 +15,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,9 +50,18 @@ class ConsoleTaskService {
     BulkResult apply(QueueReference reference, @Nullable String group, ActionRequest request) {
         List<MessagePosition> positions =
                 request.messages().stream().map(MessageKeys::parse).distinct().toList();
+        boolean archived = positions.getFirst().archived();
+        if (positions.stream().anyMatch(position -> position.archived() != archived)) {
+            throw new InvalidRequestException("Either all of the messages must be archived, or none");
+        }
+        BulkAction action = request.action().toBulkAction(archived);
+        if (action == BulkAction.REPLAY) {
+            positions = positions.stream()
+                    .sorted(Comparator.comparingLong(MessagePosition::sequence))
+                    .toList();
+        }
         Queue queue = catalog.findToChange(reference);
-        return tasks.apply(
-                queue, catalog.consumerGroup(queue, group), request.action().toBulkAction(), positions);
+        return tasks.apply(queue, catalog.consumerGroup(queue, group), action, positions);
     }
 
     TaskView create(
@@ -66,7 +76,7 @@ class ConsoleTaskService {
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("asOf");
         ConsoleMessageFilter filter = causes.filter(criteria, queue, chosen);
-        BulkAction action = request.action().toBulkAction();
+        BulkAction action = request.action().toBulkAction(filter.isOfArchive());
         TaskScope scope = new TaskScope(
                 action,
                 chosen.isDeadLetterGroup(),

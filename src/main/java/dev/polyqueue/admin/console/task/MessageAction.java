@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.task;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.platform.http.InvalidRequestException;
 
 /** The values of the field {@code action}. */
 enum MessageAction {
@@ -10,13 +11,23 @@ enum MessageAction {
     @JsonProperty("release")
     RELEASE,
     @JsonProperty("redrive")
-    REDRIVE;
+    REDRIVE,
+    @JsonProperty("replay")
+    REPLAY;
 
     static MessageAction of(BulkAction action) {
-        return valueOf(action.name());
+        return action == BulkAction.DELETE_ARCHIVED ? DELETE : valueOf(action.name());
     }
 
-    BulkAction toBulkAction() {
-        return BulkAction.valueOf(name());
+    /** @throws InvalidRequestException if it does not apply to such messages */
+    BulkAction toBulkAction(boolean archived) {
+        BulkAction action = archived && this == DELETE ? BulkAction.DELETE_ARCHIVED : BulkAction.valueOf(name());
+        if (action.isOnArchive() != archived) {
+            throw new InvalidRequestException(
+                    archived
+                            ? "Archived messages can only be replayed or deleted"
+                            : "Only archived messages can be replayed. Select them with state=archived");
+        }
+        return action;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param start whether to start as soon as all messages are selected. Default: true
  */
 record TaskRequest(
-        @NotNull(message = "must be delete, release or redrive")
+        @NotNull(message = "must be delete, release, redrive or replay")
         MessageAction action,
 
         @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable

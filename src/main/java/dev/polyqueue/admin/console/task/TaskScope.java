@@ -25,6 +25,9 @@ record TaskScope(BulkAction action, boolean inDeadLetterGroup, MessageState sear
 
     Verdict verdictOn(FoundMessage found, long now) {
         MessageState state = found.state(now);
+        if (state == MessageState.ARCHIVED) {
+            return found.position().visibleAt() > Math.min(seenAt, startedAt) ? Verdict.IGNORE : Verdict.SELECT;
+        }
         if (hasArrivedSince(found, state) || (action == BulkAction.RELEASE && state == MessageState.VISIBLE)) {
             return Verdict.IGNORE;
         }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The progress of a bulk task, which changes many messages in the background.
  *
  * @param action the action applied to each message
+ * @param archived whether the messages are in the archive
  * @param status {@code selecting}, {@code selected}, {@code running}, {@code cancelled}, {@code completed} or
  *     {@code failed}
  * @param group the consumer group that holds the messages
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record TaskView(
         String id,
         MessageAction action,
+        boolean archived,
         String status,
         String group,
         Instant progressed,
@@ -35,6 +37,7 @@ public record TaskView(
         return new TaskView(
                 task.id(),
                 MessageAction.of(task.action()),
+                task.action().isOnArchive(),
                 task.status().name().toLowerCase(Locale.ROOT),
                 task.group(),
                 Instant.ofEpochMilli(task.progressedAt()),

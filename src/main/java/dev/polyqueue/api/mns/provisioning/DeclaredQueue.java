@@ -24,6 +24,7 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Edits;
@@ -64,7 +65,7 @@ record DeclaredQueue(
     private static final List<String> KEYS = Stream.of(
                     SectionReader.OWN_KEYS,
                     XmlBinder.elementNames(QueueAttributes.class),
-                    List.of(QueueType.NAME, DlqPolicy.NAME, TAGS))
+                    List.of(QueueType.NAME, DlqPolicy.NAME, ArchivePeriod.KEY, TAGS))
             .flatMap(List::stream)
             .toList();
 
@@ -103,6 +104,10 @@ record DeclaredQueue(
         DlqPolicy policy = policy(section, problems);
         if (policy != null) {
             changesByKey.put(DlqPolicy.NAME, policy::applyTo);
+        }
+        ArchivePeriod archive = ArchivePeriod.read(section);
+        if (archive != null) {
+            changesByKey.put(ArchivePeriod.KEY, archive::applyTo);
         }
         Map<String, String> tags = section.texts(TAGS);
         if (tags != null) {
@@ -170,6 +175,7 @@ record DeclaredQueue(
     private static UnaryOperator<QueueDefinition> reset(String key) {
         return switch (key) {
             case DlqPolicy.NAME -> DlqPolicy.OFF::applyTo;
+            case ArchivePeriod.KEY -> ArchivePeriod.DEFAULT::applyTo;
             case TAGS -> queue -> queue.withTags(Map.of());
             default -> DeclaredValues.only(key, QueueAttributes.of(QueueAttributes.NONE.definition()))::applyTo;
         };
@@ -187,7 +193,8 @@ record DeclaredQueue(
                                 changesFor(edits.keepingMessages(RETENTION, present, definition())),
                                 DeclaredQueue::valueOf,
                                 change -> queues.change(key, change))
-                        .losing(RETENTION, () -> Losses.ofRetention(present, definition(), engine)),
+                        .losing(RETENTION, () -> Losses.ofRetention(present, definition(), engine))
+                        .losing(ArchivePeriod.KEY, () -> Losses.ofArchive(present, definition(), engine)),
                 MnsErrors::unavailable);
         applied.map(QueueType::of)
                 .filter(actual -> type != null && type != actual)
@@ -202,6 +209,7 @@ record DeclaredQueue(
         Redrive redrive = queue.settings().redrive();
         return switch (key) {
             case TAGS -> queue.tags();
+            case ArchivePeriod.KEY -> ArchivePeriod.of(queue).text();
             case DlqPolicy.NAME ->
                 redrive == null ? null : new DlqPolicy(true, redrive.deadLetterQueue(), redrive.maxReceiveCount());
             default -> FileEntry.component(QueueAttributes.of(queue), key);

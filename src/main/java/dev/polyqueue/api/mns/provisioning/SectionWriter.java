@@ -15,6 +15,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.FileEntry;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ record SectionWriter(MnsSettings settings, EngineServices engine) {
                 .put(
                         DlqPolicy.NAME,
                         dlqPolicy(target == null ? null : queue.key().sibling(target), policy.maxReceiveCount()))
+                .put(ArchivePeriod.KEY, ArchivePeriod.of(queue.definition()).text())
                 .put(DeclaredQueue.TAGS, queue.definition().tags());
     }
 

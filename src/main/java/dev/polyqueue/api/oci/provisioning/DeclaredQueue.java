@@ -14,6 +14,7 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Edits;
@@ -53,7 +54,18 @@ record DeclaredQueue(
 
     /** For each edited key, how it changes a queue. */
     Map<String, UnaryOperator<QueueDefinition>> changesFor(OciQueue present, Edits edits, long now) {
-        return edits.select(changesByKey, key -> DeclaredValues.only(key, defaults(present, now))::applyTo);
+        return edits.select(
+                changesByKey,
+                key -> key.equals(ArchivePeriod.KEY)
+                        ? ArchivePeriod.DEFAULT::applyTo
+                        : DeclaredValues.only(key, defaults(present, now))::applyTo);
+    }
+
+    /** Gives a definition the declared archive, which {@link #details} cannot hold. */
+    QueueDefinition withArchive(QueueDefinition definition) {
+        return changesByKey
+                .getOrDefault(ArchivePeriod.KEY, ArchivePeriod.DEFAULT::applyTo)
+                .apply(definition);
     }
 
     /** The update of the capabilities, which also concerns the primary consumer group. Empty unless they are edited. */

@@ -19,11 +19,15 @@ import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.Edits;
+import dev.polyqueue.provisioning.Losses;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.Comparator;
@@ -116,12 +120,16 @@ class OciProvisioner {
      *
      * @throws OciException if the queue or one of its consumer groups cannot be created or changed
      */
-    void apply(String account, Finder finder, DeclaredQueue declared, Reconciler reconciler) {
+    void apply(String account, Finder finder, DeclaredQueue declared, EngineServices engine, Reconciler reconciler) {
         Optional<OciQueue> applied = reconciler.reconcile(
                 declared,
                 () -> finder.find(declared),
                 () -> transactions.call(() -> create(account, declared)),
-                (existing, edits) -> change(declared, existing, edits),
+                (existing, edits) -> change(declared, existing, edits)
+                        .losing(
+                                ArchivePeriod.KEY,
+                                () -> Losses.ofArchive(
+                                        existing.engineQueue(), declared.withArchive(existing.definition()), engine)),
                 OciErrors::unavailable);
         applied.ifPresent(queue -> reportUnchangeable(declared, queue, reconciler));
         boolean editsCapabilities = reconciler.changes().editsOf(declared).touches(ResourceAttributes.CAPABILITIES);
@@ -188,8 +196,10 @@ class OciProvisioner {
 
     private Optional<OciQueue> create(String account, DeclaredQueue declared) {
         Work work = accept(account, OperationType.CREATE_QUEUE);
-        Optional<OciQueue> created =
-                queues.create(declared.details().toDraft(declared.ocid(), work)).map(OciQueue::new);
+        QueueDraft draft = declared.details().toDraft(declared.ocid(), work);
+        Optional<OciQueue> created = queues.create(new QueueDraft(
+                        draft.key(), draft.kind(), declared.withArchive(draft.definition()), draft.primary()))
+                .map(OciQueue::new);
         created.ifPresent(queue -> workRequests.record(work, queue.compartment(), queue.displayName(), queue.id()));
         return created;
     }

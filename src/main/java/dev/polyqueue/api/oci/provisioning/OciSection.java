@@ -121,7 +121,9 @@ public final class OciSection implements ApiSection {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             OciProvisioner.Finder finder = provisioner.finder(account);
             queues.forEach(queue -> problems.check(
-                    queue.location(), OciException.class, () -> provisioner.apply(account, finder, queue, reconciler)));
+                    queue.location(),
+                    OciException.class,
+                    () -> provisioner.apply(account, finder, queue, engine, reconciler)));
         }
     }
 }

@@ -18,6 +18,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.DeclaredValues;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
@@ -47,8 +48,9 @@ final class QueueReader {
 
     private static final List<String> FIFO_KEYS = DetailsReader.fieldNames(FifoQueueConfig.class);
     private static final List<String> ATTRIBUTES = DetailsReader.fieldNames(CreateQueueDetails.class);
-    private static final List<String> KEYS =
-            Stream.concat(ATTRIBUTES.stream(), Stream.of(CONSUMER_GROUPS)).toList();
+    private static final List<String> KEYS = Stream.concat(
+                    ATTRIBUTES.stream(), Stream.of(ArchivePeriod.KEY, CONSUMER_GROUPS))
+            .toList();
     private static final List<String> CAPABILITY_KEYS = DetailsReader.fieldNames(CapabilityDetails.class);
     private static final List<String> CONSUMER_GROUP_KEYS = DetailsReader.fieldNames(UpdateConsumerGroupDetails.class);
 
@@ -82,6 +84,10 @@ final class QueueReader {
                 ATTRIBUTES,
                 field -> reader.readPart(field, CreateQueueDetails.class).asUpdate()::applyTo);
         changesByKey.keySet().removeAll(FIXED);
+        ArchivePeriod archive = ArchivePeriod.read(section);
+        if (archive != null) {
+            changesByKey.put(ArchivePeriod.KEY, archive::applyTo);
+        }
         Map<String, Object> fifoConfig = fifoConfig(section);
         if (name == null || problems.count() > before) {
             consumerGroups(section, null);

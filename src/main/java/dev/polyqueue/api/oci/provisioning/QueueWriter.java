@@ -16,6 +16,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.FileEntry;
 import java.time.Duration;
 import java.util.Comparator;
@@ -98,6 +99,7 @@ record QueueWriter(QueueService queues, long now) {
                 .putEntries(
                         ResourceAttributes.CAPABILITIES,
                         queue.capabilities().stream().map(type -> write(queue, type)))
+                .put(ArchivePeriod.KEY, ArchivePeriod.of(queue.definition()).text())
                 .put(FREEFORM_TAGS, queue.definition().tags())
                 .put(DEFINED_TAGS, queue.definedTags().namespaces())
                 .putEntries(
@@ -115,6 +117,7 @@ record QueueWriter(QueueService queues, long now) {
             case TIMEOUT -> queue.settings().receiveWait().toSeconds();
             case DELIVERY_COUNT -> redrive == null ? 0 : redrive.maxReceiveCount();
             case FREEFORM_TAGS -> queue.tags();
+            case ArchivePeriod.KEY -> ArchivePeriod.of(queue).text();
             default -> queue.attributes().get(key);
         };
     }

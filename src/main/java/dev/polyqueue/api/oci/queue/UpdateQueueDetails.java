@@ -84,7 +84,8 @@ public record UpdateQueueDetails(
         return new QueueDefinition(
                 settings(before.settings()),
                 attributes(before.attributes()),
-                Objects.requireNonNullElse(freeformTags, before.tags()));
+                Objects.requireNonNullElse(freeformTags, before.tags()),
+                before.archive());
     }
 
     private Map<String, String> attributes(Map<String, String> before) {

@@ -97,6 +97,7 @@ class DeletedResourceFinder implements DeletionRecords {
                 .distinct()
                 .map(each -> new ConsumerGroup(
                         each.id(),
+                        each.archiveId(),
                         each.name(),
                         each.primary(),
                         null,

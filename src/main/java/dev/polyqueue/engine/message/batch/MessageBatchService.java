@@ -6,6 +6,9 @@ import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.attempt.AttemptRecorder;
 import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
@@ -57,6 +60,7 @@ class MessageBatchService {
     private final CommitOrder commitOrder;
     private final TakeBackRegistry owed;
     private final AttemptRecorder attempts;
+    private final ArchivePolicy archive;
 
     MessageBatchService(
             StandardMessageProcessor standard,
@@ -69,7 +73,8 @@ class MessageBatchService {
             LockTimeout lockTimeout,
             CommitOrder commitOrder,
             TakeBackRegistry owed,
-            AttemptRecorder attempts) {
+            AttemptRecorder attempts,
+            ArchivePolicy archive) {
         this.standard = standard;
         this.fifo = fifo;
         this.active = active;
@@ -81,6 +86,7 @@ class MessageBatchService {
         this.commitOrder = commitOrder;
         this.owed = owed;
         this.attempts = attempts;
+        this.archive = archive;
     }
 
     /**
@@ -172,7 +178,10 @@ class MessageBatchService {
         List<SentMessage> sent =
                 queues.isEmpty() ? List.of() : inChunks(messages, chunk -> standard.send(queues, chunk, times));
         if (!settles.isEmpty()) {
-            distribute(attempts.settle(settlements(settles, times), standard::settle), settles);
+            distribute(
+                    attempts.settle(
+                            settlements(settles, times), all -> standard.settle(all, archiving(settles, times))),
+                    settles);
         }
         return sent;
     }
@@ -187,7 +196,9 @@ class MessageBatchService {
         List<SentMessage> sent =
                 messages.isEmpty() ? List.of() : inChunks(messages, chunk -> fifo.send(locks, chunk, times));
         if (!settles.isEmpty()) {
-            distribute(attempts.settle(settlements(settles, times), fifo::settle), settles);
+            distribute(
+                    attempts.settle(settlements(settles, times), all -> fifo.settle(all, archiving(settles, times))),
+                    settles);
         }
         return sent;
     }
@@ -285,6 +296,13 @@ class MessageBatchService {
 
     private static List<Settlement> settlements(List<SettleJob> settles, Times times) {
         return settles.stream().flatMap(job -> job.settlements(times)).toList();
+    }
+
+    private Archiving archiving(List<SettleJob> settles, Times times) {
+        return archive.archiving(
+                ArchiveOutcome.DELETED,
+                settles.stream().filter(SettleJob::deletes).map(SettleJob::queue),
+                times);
     }
 
     /** Gives each job its part of the results. */

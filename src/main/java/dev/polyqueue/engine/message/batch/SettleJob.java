@@ -37,6 +37,10 @@ final class SettleJob extends MessageJob<List<Settled>> {
         this.onCommit = onCommit;
     }
 
+    Queue queue() {
+        return queue;
+    }
+
     boolean isFifo() {
         return queue.isFifo();
     }

@@ -139,7 +139,7 @@ final class FifoClaim {
         if (!plan.exhausted.isEmpty() && !deadLetter(plan.exhausted)) {
             plan = new Plan(ready, heads);
         }
-        deliveries.delete(plan.expired.stream().map(Head::key).toList());
+        deliveries.expire(request, plan.expired.stream().map(Head::key).toList(), now);
         claim(plan);
         messageGroups.updateHeads(plan.shortened, now, request.queue().expiredUntil(now));
         return plan;

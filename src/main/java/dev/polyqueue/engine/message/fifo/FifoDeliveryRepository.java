@@ -12,6 +12,10 @@ import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveSql;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
@@ -142,16 +146,20 @@ public class FifoDeliveryRepository {
      * {@code hidden_after}. In MNS, it must also be hidden until exactly the time in the receipt.
      */
     private static final String DELETE_RECEIVED = MessageSql.expand("""
-            DELETE FROM fifo_delivery AS message
-            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                         :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[])
-                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, hidden_after)
-            WHERE ${fifoMessageIsAt(key)}
-              AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
-              AND key.visible_at IN (${anyTime}, message.visible_at)
-            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
-                      message.receive_count, key.visible_at
+            WITH gone AS (
+              DELETE FROM fifo_delivery AS message
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                           :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[])
+                    AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, hidden_after)
+              WHERE ${fifoMessageIsAt(key)}
+                AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
+                AND key.visible_at IN (${anyTime}, message.visible_at)
+              RETURNING message.*, key.visible_at AS receipt_time)
+            SELECT queue_id, consumer_group_id, message_group, sequence, receive_count, receipt_time AS visible_at
+            FROM gone
             """, Map.of("anyTime", ANY_TIME));
+
+    private static final String ARCHIVE_RECEIVED = ArchiveSql.fifo(DELETE_RECEIVED);
 
     /** Changes the visibility of the messages that {@link #DELETE_RECEIVED} would find. */
     private static final String HIDE_RECEIVED = MessageSql.expand("""
@@ -177,6 +185,10 @@ public class FifoDeliveryRepository {
                   AS key(queue_id, consumer_group_id, message_group, sequence)
             WHERE ${fifoMessageIsAt(key)}
             """);
+
+    private static final String EXPIRE = "WITH gone AS (" + DELETE + "RETURNING message.*)\nSELECT id FROM gone";
+
+    private static final String ARCHIVE_EXPIRED = ArchiveSql.fifo(EXPIRE);
 
     private static final String REMOVE = DELETE + """
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
@@ -267,11 +279,14 @@ public class FifoDeliveryRepository {
     private final JdbcClient jdbc;
     private final Distribution distribution;
     private final MessageGroupRepository messageGroups;
+    private final ArchivePolicy archive;
 
-    FifoDeliveryRepository(JdbcClient jdbc, Distribution distribution, MessageGroupRepository messageGroups) {
+    FifoDeliveryRepository(
+            JdbcClient jdbc, Distribution distribution, MessageGroupRepository messageGroups, ArchivePolicy archive) {
         this.jdbc = jdbc;
         this.distribution = distribution;
         this.messageGroups = messageGroups;
+        this.archive = archive;
     }
 
     /**
@@ -463,12 +478,13 @@ public class FifoDeliveryRepository {
     }
 
     /** Deletes the messages whose receipts are still valid, and returns those receives. */
-    Set<Received> deleteReceived(Collection<Settlement> deletions) {
+    Set<Received> deleteReceived(Collection<Settlement> deletions, Archiving archiving) {
         Set<Received> deleted = new HashSet<>();
         for (QueuePartition<Settlement> part :
                 distribution.split(deletions, each -> each.receipt().queueId())) {
-            deleted.addAll(
-                    withReceipts(DELETE_RECEIVED, part).query(Received::read).list());
+            deleted.addAll(archiving
+                    .in(part)
+                    .delete(DELETE_RECEIVED, ARCHIVE_RECEIVED, sql -> withReceipts(sql, part), Received::read));
         }
         return deleted;
     }
@@ -490,6 +506,14 @@ public class FifoDeliveryRepository {
                     });
         }
         return hidden;
+    }
+
+    /** Deletes the expired messages that a claim has met. */
+    void expire(ClaimRequest request, List<FifoKey> keys, long now) {
+        for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
+            archive.archiving(ArchiveOutcome.EXPIRED, request.queue(), request.consumerGroup(), now)
+                    .delete(EXPIRE, ARCHIVE_EXPIRED, sql -> withKeys(sql, part), (row, _) -> row.getLong("id"));
+        }
     }
 
     /** Deletes messages, in flight or not, without reading them. */

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
@@ -146,7 +147,7 @@ public class FifoMessageProcessor {
      * keeps the message in flight, or with {@link ReceiptRule#LATEST} until the next receive. Of several changes with
      * the same receipt, the last one counts, or with {@link ReceiptRule#ONCE} the first.
      */
-    public List<Settled> settle(List<Settlement> settlements) {
+    public List<Settled> settle(List<Settlement> settlements, Archiving archiving) {
         Map<Received, Settlement> changes = new HashMap<>();
         Map<Received, Settlement> deletions = new HashMap<>();
         Map<MessageGroupKey, Long> times = new HashMap<>();
@@ -161,7 +162,7 @@ public class FifoMessageProcessor {
                 .toList()); // these can succeed although they are late
         refuseSecondHolders(changes.values(), before);
         Map<Received, Long> hidden = deliveries.hideReceived(changes.values(), Settlement::hiddenUntil);
-        Set<Received> deleted = deliveries.deleteReceived(deletions.values());
+        Set<Received> deleted = deliveries.deleteReceived(deletions.values(), archiving);
         messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)));
 
         Map<Settlement, Settled> done = new IdentityHashMap<>();

@@ -28,6 +28,12 @@ public record MessageGroupKey(long queueId, int consumerGroupId, String name) {
     }
 
     public static MessageGroupKey of(RoutedMessage routed) {
-        return of(routed.queue(), Objects.requireNonNull(routed.message().messageGroup()));
+        ConsumerGroup recipient = routed.recipients().isEmpty()
+                ? routed.queue().primary()
+                : routed.recipients().getFirst();
+        return of(
+                routed.queue(),
+                recipient,
+                Objects.requireNonNull(routed.message().messageGroup()));
     }
 }

@@ -34,7 +34,8 @@ public final class MessageGroupLocks {
 
     /** Whether the queue's consumer group is locked, and the caller's copy of the queue is up to date. */
     boolean confirms(Queue queue) {
-        return Objects.equals(queueVersions.get(queue.primary().id()), queue.version());
+        return queue.allConsumerGroups().stream()
+                .anyMatch(group -> Objects.equals(queueVersions.get(group.id()), queue.version()));
     }
 
     void setTail(MessageGroupKey group, Tail tail) {

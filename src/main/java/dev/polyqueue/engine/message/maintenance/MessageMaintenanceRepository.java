@@ -6,9 +6,13 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
 import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.message.archive.ArchiveSql;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,9 +62,11 @@ class MessageMaintenanceRepository {
                     AND visible_at <= kept.now - kept.retention AND NOT ${isDeadLetter(kept)}
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 LIMIT :limit))
-              RETURNING queue_id, id)
+              RETURNING *)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
+
+    private static final String ARCHIVE_EXPIRED = ArchiveSql.standardInShard(EXPIRED);
 
     /**
      * Locks message groups whose first message has expired, and skips those in use. The first branch finds groups that
@@ -110,9 +116,11 @@ class MessageMaintenanceRepository {
                     AND sequence >= :firstSequence
                   ORDER BY sequence LIMIT :limit))
                 AND sent_at <= :expiredUntil AND NOT ${isDeadLetter(kept)}
-              RETURNING queue_id, id)
+              RETURNING *)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
+
+    private static final String ARCHIVE_EXPIRED_FIFO = ArchiveSql.fifo(EXPIRED_FIFO);
 
     /** Deletes the rows of message groups that became empty between two times. */
     private static final String EMPTY_GROUPS = MessageSql.expand("""
@@ -239,7 +247,13 @@ class MessageMaintenanceRepository {
     record CheckedPayloads(int count, long last, long newest) {}
 
     /** Messages of a queue that were deleted. */
-    record Expired(long queueId, List<Long> ids) {}
+    record Expired(long queueId, List<Long> ids) {
+
+        private static Expired read(ResultSet row, int number) throws SQLException {
+            return new Expired(row.getLong("queue_id"), List.of((Long[])
+                    row.getArray("ids").getArray()));
+        }
+    }
 
     record LockedMessageGroup(MaintainedConsumerGroup consumerGroup, MessageGroupKey key, long firstSequence) {}
 
@@ -270,10 +284,14 @@ class MessageMaintenanceRepository {
     }
 
     /** Only for standard queues. */
-    List<Expired> deleteExpired(Shard<MaintainedConsumerGroup> shard, Times times) {
-        return expired(withRetention(EXPIRED, shard, times)
-                .param("deadLetterAfter", ints(shard.rows(), MaintainedConsumerGroup::deadLetterAfter))
-                .param("limit", ROWS));
+    List<Expired> deleteExpired(Shard<MaintainedConsumerGroup> shard, Times times, Archiving archiving) {
+        return archiving.delete(
+                EXPIRED,
+                ARCHIVE_EXPIRED,
+                sql -> withRetention(sql, shard, times)
+                        .param("deadLetterAfter", ints(shard.rows(), MaintainedConsumerGroup::deadLetterAfter))
+                        .param("limit", archiving.maxMessages(ROWS)),
+                Expired::read);
     }
 
     /** Only for FIFO queues. */
@@ -304,24 +322,21 @@ class MessageMaintenanceRepository {
      * @param now the time of its account
      * @param limit how many of the group's first messages to check
      */
-    List<Expired> deleteExpired(LockedMessageGroup group, long now, int limit) {
+    List<Expired> deleteExpired(LockedMessageGroup group, long now, int limit, Archiving archiving) {
         MaintainedConsumerGroup owner = group.consumerGroup();
-        return expired(jdbc.sql(EXPIRED_FIFO)
-                .param("queueId", owner.queueId())
-                .param("consumerGroupId", owner.id())
-                .param("messageGroup", group.key().name())
-                .param("expiredUntil", now - owner.retention())
-                .param("retention", owner.retention())
-                .param("deadLetterAfter", owner.deadLetterAfter())
-                .param("firstSequence", group.firstSequence())
-                .param("limit", limit));
-    }
-
-    private static List<Expired> expired(StatementSpec statement) {
-        return statement
-                .query((row, n) -> new Expired(row.getLong("queue_id"), List.of((Long[])
-                        row.getArray("ids").getArray())))
-                .list();
+        return archiving.delete(
+                EXPIRED_FIFO,
+                ARCHIVE_EXPIRED_FIFO,
+                sql -> jdbc.sql(sql)
+                        .param("queueId", owner.queueId())
+                        .param("consumerGroupId", owner.id())
+                        .param("messageGroup", group.key().name())
+                        .param("expiredUntil", now - owner.retention())
+                        .param("retention", owner.retention())
+                        .param("deadLetterAfter", owner.deadLetterAfter())
+                        .param("firstSequence", group.firstSequence())
+                        .param("limit", limit),
+                Expired::read);
     }
 
     /** The IDs of the queues, deleted or not, with consumer groups that were discarded until the given time. */

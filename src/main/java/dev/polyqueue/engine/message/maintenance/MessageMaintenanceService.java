@@ -4,8 +4,11 @@ import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.citus.ShardRunner.Results;
 import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.archive.ArchiveRepository;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.CheckedPayloads;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Discarded;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.LockedMessageGroup;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Move;
@@ -19,7 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -41,6 +44,7 @@ public class MessageMaintenanceService {
 
     private final MessageMaintenanceRepository repository;
     private final MessageGroupRepository messageGroups;
+    private final ArchiveRepository archives;
     private final ShardRunner shardRunner;
     private final TransactionRunner transactions;
     private final ClockRegistry clocks;
@@ -64,6 +68,7 @@ public class MessageMaintenanceService {
     MessageMaintenanceService(
             MessageMaintenanceRepository repository,
             MessageGroupRepository messageGroups,
+            ArchiveRepository archives,
             ShardRunner shardRunner,
             TransactionRunner transactions,
             ClockRegistry clocks,
@@ -72,6 +77,7 @@ public class MessageMaintenanceService {
             MessageObserver observer) {
         this.repository = repository;
         this.messageGroups = messageGroups;
+        this.archives = archives;
         this.shardRunner = shardRunner;
         this.transactions = transactions;
         this.clocks = clocks;
@@ -89,33 +95,42 @@ public class MessageMaintenanceService {
     /** Removes messages whose retention period is over, except in accounts whose clock a test is changing. */
     public int removeExpired() {
         // The time is read before the settings, so a retention period that was raised by then is respected.
-        return clocks.withStableClocks(
-                (times, accounts) -> expire(consumerGroups(false, accounts), times, repository::deleteExpired)
-                        + expire(consumerGroups(true, accounts), times, this::deleteExpiredFifo));
+        return clocks.withStableClocks((times, accounts) -> {
+            Archiving archiving = transactions.call(() -> archives.ofExpired(times::of));
+            return expire(
+                            consumerGroups(false, accounts),
+                            times,
+                            shard -> repository.deleteExpired(shard, times, archiving.in(shard)))
+                    + expire(
+                            consumerGroups(true, accounts),
+                            times,
+                            shard -> deleteExpiredFifo(shard, times, archiving.in(shard)));
+        });
     }
 
     private int expire(
             List<MaintainedConsumerGroup> consumerGroups,
             Times times,
-            BiFunction<Shard<MaintainedConsumerGroup>, Times, List<Expired>> delete) {
+            Function<Shard<MaintainedConsumerGroup>, List<Expired>> delete) {
         return sum(remove(consumerGroups, shard -> {
-            clockGuard.hold(account ->
-                    shard.rows().stream().anyMatch(group -> group.account().equals(account)));
-            boolean setBack =
-                    times.own().keySet().stream().anyMatch(account -> clocks.now(account) < times.of(account));
-            return setBack ? 0 : report(delete.apply(shard, times));
+            boolean isCurrent = clockGuard.holdAt(
+                    clocks,
+                    times,
+                    account -> shard.rows().stream()
+                            .anyMatch(group -> group.account().equals(account)));
+            return isCurrent ? report(delete.apply(shard)) : 0;
         }));
     }
 
-    private List<Expired> deleteExpiredFifo(Shard<MaintainedConsumerGroup> shard, Times times) {
+    private List<Expired> deleteExpiredFifo(Shard<MaintainedConsumerGroup> shard, Times times, Archiving archiving) {
         List<Expired> expired = new ArrayList<>();
         for (LockedMessageGroup group : repository.lockGroupsWithExpired(shard, times)) {
             long now = times.of(group.consumerGroup().account());
-            int limit = MessageMaintenanceRepository.ROWS - count(expired);
+            int limit = archiving.maxMessages(MessageMaintenanceRepository.ROWS) - count(expired);
             if (limit == 0) {
                 break;
             }
-            expired.addAll(repository.deleteExpired(group, now, limit));
+            expired.addAll(repository.deleteExpired(group, now, limit, archiving));
             messageGroups.updateHeads(
                     List.of(group.key()), now, now - group.consumerGroup().retention());
         }
@@ -140,8 +155,13 @@ public class MessageMaintenanceService {
         return sum(shardRunner.maintain(
                 transactions.call(() -> repository.queuesWithDiscarded(until)),
                 Long::longValue,
-                shard -> repository.lockDiscarded(shard, until).map(repository::deleteSomeRows).stream()
+                shard -> repository.lockDiscarded(shard, until).map(this::deleteSomeRows).stream()
                         .toList()));
+    }
+
+    private int deleteSomeRows(Discarded discarded) {
+        int archived = archives.deleteOrphans(discarded.queueId());
+        return archived > 0 ? archived : repository.deleteSomeRows(discarded);
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message that was read without being received.
@@ -9,12 +11,26 @@ import dev.polyqueue.engine.message.Message;
  * @param receiveCount how often it has been received
  * @param firstReceivedAt epoch milliseconds of the first receive; 0 if there was none
  * @param size the size of the whole body in bytes
+ * @param outcome null unless it is archived
  */
 public record FoundMessage(
-        Message message, MessagePosition position, int receiveCount, long firstReceivedAt, long size) {
+        Message message,
+        MessagePosition position,
+        int receiveCount,
+        long firstReceivedAt,
+        long size,
+        @Nullable ArchiveOutcome outcome) {
+
+    /** A message that is in its queue. */
+    public FoundMessage(Message message, MessagePosition position, int receiveCount, long firstReceivedAt, long size) {
+        this(message, position, receiveCount, firstReceivedAt, size, null);
+    }
 
     /** Returns its state at the given time of the queue's account, never {@link MessageState#ANY}. */
     public MessageState state(long now) {
+        if (position.archived()) {
+            return MessageState.ARCHIVED;
+        }
         return position.visibleAt() <= now
                 ? MessageState.VISIBLE
                 : receiveCount > 0 ? MessageState.IN_FLIGHT : MessageState.DELAYED;

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.archive.ArchiveKey;
 
 /**
  * The position of a message when it was found. A receive or a visibility change gives the message a new position.
@@ -11,10 +12,28 @@ import dev.polyqueue.engine.message.SentMessage;
  * @param visibleAt epoch milliseconds from which it can be received
  * @param sequence the sequence number on FIFO queues, else 0
  * @param messageGroup empty except on FIFO queues
+ * @param archived whether it is in the archive. Then {@code bucket} is its number of {@link #replays},
+ *     {@code visibleAt} is when it finished, and the other two come from its {@code ReplayOrigin}: {@code sequence}
+ *     gives the order of sending, and {@code messageGroup} is the ID that it shares with its replays
  */
-public record MessagePosition(int bucket, long visibleAt, long id, long sequence, String messageGroup) {
+public record MessagePosition(
+        int bucket, long visibleAt, long id, long sequence, String messageGroup, boolean archived) {
 
     private static final long BY_ID = -1;
+
+    /** A position in a queue. */
+    public MessagePosition(int bucket, long visibleAt, long id, long sequence, String messageGroup) {
+        this(bucket, visibleAt, id, sequence, messageGroup, false);
+    }
+
+    /** How often an archived message had been replayed. */
+    public int replays() {
+        return bucket;
+    }
+
+    public ArchiveKey archiveKey() {
+        return new ArchiveKey(visibleAt, id);
+    }
 
     /** The position from which a search in the order of sending continues. */
     static MessagePosition afterId(long id) {

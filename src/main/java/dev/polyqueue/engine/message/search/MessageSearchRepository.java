@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -247,6 +248,12 @@ class MessageSearchRepository {
         this.maxMessageBytes = memory.maxMessageBytes();
     }
 
+    private static String step(String rows) {
+        return step(rows, """
+                CASE WHEN visible_at <= :now THEN :visible::boolean
+                     WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END""", "");
+    }
+
     /**
      * Builds one step of a search around a query for the next rows. From the inside out:
      *
@@ -260,23 +267,25 @@ class MessageSearchRepository {
      * <p>A body also matches if it may contain the text in encoded form, which the caller then checks. That is assumed
      * if it contains a backslash, begins like Base64, XML or a JSON string, or has a field of the envelopes of SNS,
      * MNS, CloudEvents or Celery.
+     *
+     * @param hasState the condition on a row's state
+     * @param moreColumns further columns to return, each after a comma
      */
-    private static String step(String rows) {
+    static String step(String rows, String hasState, String moreColumns) {
         return MessageSql.expand(
                 """
                 SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at,
                        source, channel, CASE WHEN matches THEN attributes END AS attributes,
                        CASE WHEN matches THEN substring(body FROM 1 FOR :bodyBytes) END AS body,
                        CASE WHEN matches THEN attempts END AS attempts,
-                       octet_length(body) AS body_bytes, matches, number
+                       octet_length(body) AS body_bytes, matches, number${moreColumns}
                 FROM (
                   SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0)
                                 + coalesce(octet_length(attempts), 0))
                               OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
                   FROM (
                     SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                      CASE WHEN visible_at <= :now THEN :visible::boolean
-                           WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
+                           ${hasState}
                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
                       AND ${bytesOf(step)} <= :maxMessageBytes
                       AND (:source = '' OR source = :source)
@@ -297,7 +306,18 @@ class MessageSearchRepository {
                     WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
                   WHERE matches OR last LIMIT :limit) AS chosen
                 WHERE coalesce(returned_before, 0) < :maxReturnedBytes
-                """, Map.of("rows", rows, "nullByte", "decode('00', 'hex')", "backslash", "decode('5c', 'hex')"));
+                """,
+                Map.of(
+                        "rows",
+                        rows,
+                        "hasState",
+                        hasState,
+                        "moreColumns",
+                        moreColumns,
+                        "nullByte",
+                        "decode('00', 'hex')",
+                        "backslash",
+                        "decode('5c', 'hex')"));
     }
 
     /**
@@ -399,6 +419,11 @@ class MessageSearchRepository {
     }
 
     private List<Row> read(StatementSpec select, Search search, int rows, int limit) {
+        return read(select, search, rows, limit, (row, _) -> found(row));
+    }
+
+    /** Runs a {@link #step}. */
+    List<Row> read(StatementSpec select, Search search, int rows, int limit, RowMapper<FoundMessage> found) {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         CaselessText text = CaselessText.of(criteria.text());
@@ -424,7 +449,7 @@ class MessageSearchRepository {
                 .param("bodyBytes", criteria.bodyBytes())
                 .param("rows", rows)
                 .param("limit", limit)
-                .query((row, n) -> new Row(found(row), row.getBoolean("matches"), row.getInt("number")))
+                .query((row, n) -> new Row(found.mapRow(row, n), row.getBoolean("matches"), row.getInt("number")))
                 .list();
     }
 
@@ -541,7 +566,7 @@ class MessageSearchRepository {
                 .optional();
     }
 
-    private static FoundMessage found(ResultSet row) throws SQLException {
+    static FoundMessage found(ResultSet row) throws SQLException {
         int bucket = row.getInt("bucket");
         long visibleAt = row.getLong("visible_at");
         long id = row.getLong("id");

@@ -33,11 +33,17 @@ public class MessageSearchService {
 
     private final MessageSearchRepository repository;
     private final MessagePresenceRepository presence;
+    private final ArchiveSearchRepository archive;
     private final ClockRegistry clocks;
 
-    MessageSearchService(MessageSearchRepository repository, MessagePresenceRepository presence, ClockRegistry clocks) {
+    MessageSearchService(
+            MessageSearchRepository repository,
+            MessagePresenceRepository presence,
+            ArchiveSearchRepository archive,
+            ClockRegistry clocks) {
         this.repository = repository;
         this.presence = presence;
+        this.archive = archive;
         this.clocks = clocks;
     }
 
@@ -61,6 +67,10 @@ public class MessageSearchService {
             @Nullable MessagePosition after,
             int limit) {
         long now = clocks.now(queue.account());
+        if (criteria.state() == MessageState.ARCHIVED) {
+            Search all = new Search(queue, consumerGroup.id(), criteria, now, Long.MIN_VALUE);
+            return page(archive.next(all, consumerGroup.archiveId(), after, MAX_ROWS, limit));
+        }
         long sentAfter = queue.expiredUntil(now);
         if (!criteria.ids().isEmpty() && after == null) {
             Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
@@ -80,7 +90,10 @@ public class MessageSearchService {
 
     private SearchPage fifo(Search search, @Nullable MessagePosition after, int limit) {
         MessagePosition start = after == null ? new MessagePosition(0, 0, 0, Long.MIN_VALUE, "") : after;
-        List<Row> rows = repository.fifo(search, start, MAX_ROWS, limit);
+        return page(repository.fifo(search, start, MAX_ROWS, limit));
+    }
+
+    private static SearchPage page(List<Row> rows) {
         if (rows.isEmpty()) {
             return new SearchPage(List.of(), null, 0);
         }
@@ -147,7 +160,9 @@ public class MessageSearchService {
      */
     public Optional<FoundMessage> find(
             Queue queue, ConsumerGroup consumerGroup, MessagePosition position, boolean withBody) {
-        return repository.find(queue, consumerGroup.id(), position, withBody);
+        return position.archived()
+                ? archive.find(queue, consumerGroup.archiveId(), position.archiveKey(), withBody)
+                : repository.find(queue, consumerGroup.id(), position, withBody);
     }
 
     /**

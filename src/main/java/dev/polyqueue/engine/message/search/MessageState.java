@@ -4,5 +4,7 @@ public enum MessageState {
     ANY,
     VISIBLE,
     IN_FLIGHT,
-    DELAYED
+    DELAYED,
+    /** Deleted or expired. {@link #ANY} does not include it. */
+    ARCHIVED
 }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param source the queue that the messages were dead-lettered from
  * @param sentFrom epoch milliseconds, inclusive
  * @param sentUntil epoch milliseconds, exclusive
+ * @param archive applies only to the state {@link MessageState#ARCHIVED}
  * @param bodyBytes how many bytes of each body to return
  */
 public record SearchCriteria(
@@ -28,4 +29,23 @@ public record SearchCriteria(
         String source,
         long sentFrom,
         long sentUntil,
-        int bodyBytes) {}
+        ArchiveCriteria archive,
+        int bodyBytes) {
+
+    /** The same conditions for messages in another state, or read in another way. */
+    public SearchCriteria with(MessageState newState, SearchOrder newOrder, int newBodyBytes) {
+        return new SearchCriteria(
+                newState,
+                newOrder,
+                text,
+                ids,
+                inBody,
+                inAttributes,
+                messageGroup,
+                source,
+                sentFrom,
+                sentUntil,
+                archive,
+                newBodyBytes);
+    }
+}

@@ -12,6 +12,10 @@ import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveSql;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.deadletter.DeadLetterTarget;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -178,19 +182,21 @@ public class DeliveryRepository {
      * must have the given receive count, unless that is negative ({@link DeliveryKey#ANY_COUNT}).
      */
     private static final String DELETE = MessageSql.expand("""
-            WITH deleted AS (
+            WITH gone AS (
               DELETE FROM delivery
               USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
                            :id::int8[], :receives::int4[])
                     AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives)
               WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
-              RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.id),
+              RETURNING delivery.*),
             forgotten AS (
-              DELETE FROM moved_delivery USING deleted
-              WHERE ${inPartition(moved_delivery.queue_id)} AND moved_delivery.queue_id = deleted.queue_id
-                AND moved_delivery.consumer_group_id = deleted.consumer_group_id AND moved_delivery.id = deleted.id)
-            SELECT queue_id, consumer_group_id, id FROM deleted
+              DELETE FROM moved_delivery USING gone
+              WHERE ${inPartition(moved_delivery.queue_id)} AND moved_delivery.queue_id = gone.queue_id
+                AND moved_delivery.consumer_group_id = gone.consumer_group_id AND moved_delivery.id = gone.id)
+            SELECT queue_id, consumer_group_id, id FROM gone
             """);
+
+    private static final String ARCHIVE = ArchiveSql.standard(DELETE);
 
     /**
      * Changes the visibility of the deliveries that {@link #DELETE} would find, and returns their new positions. One
@@ -408,11 +414,13 @@ public class DeliveryRepository {
 
     private final JdbcClient jdbc;
     private final Distribution distribution;
+    private final ArchivePolicy archive;
     private final long maxMessageBytes;
 
-    DeliveryRepository(JdbcClient jdbc, Distribution distribution, MemoryBudget memory) {
+    DeliveryRepository(JdbcClient jdbc, Distribution distribution, ArchivePolicy archive, MemoryBudget memory) {
         this.jdbc = jdbc;
         this.distribution = distribution;
+        this.archive = archive;
         this.maxMessageBytes = memory.maxMessageBytes();
     }
 
@@ -536,13 +544,27 @@ public class DeliveryRepository {
 
     /** Deletes the deliveries with the given keys and returns those that were found. */
     public Set<DeliveryId> delete(Collection<DeliveryKey> keys) {
+        return delete(keys, Archiving.NONE);
+    }
+
+    /** Deletes the expired deliveries that a claim has locked. */
+    void expire(ClaimRequest request, List<DeliveryKey> keys, long now) {
+        if (!keys.isEmpty()) {
+            delete(keys, archive.archiving(ArchiveOutcome.EXPIRED, request.queue(), request.consumerGroup(), now));
+        }
+    }
+
+    Set<DeliveryId> delete(Collection<DeliveryKey> keys, Archiving archiving) {
         Set<DeliveryId> deleted = new HashSet<>();
         for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
-            deleted.addAll(withKeys(DELETE, part)
-                    .param("receives", ints(part.rows(), DeliveryKey::receiveCount))
-                    .query((row, n) ->
-                            new DeliveryId(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id")))
-                    .list());
+            deleted.addAll(archiving
+                    .in(part)
+                    .delete(
+                            DELETE,
+                            ARCHIVE,
+                            sql -> withKeys(sql, part).param("receives", ints(part.rows(), DeliveryKey::receiveCount)),
+                            (row, n) -> new DeliveryId(
+                                    row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id"))));
         }
         return deleted;
     }

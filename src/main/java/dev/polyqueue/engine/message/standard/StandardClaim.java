@@ -283,7 +283,7 @@ final class StandardClaim {
 
     /** Deletes the expired messages of a plan whose dead letters have moved, and returns the deliveries to claim. */
     private List<LockedDelivery> carryOut(Plan plan) {
-        deliveries.delete(plan.expired);
+        deliveries.expire(request, plan.expired, now);
         plan.expired.forEach(key -> expired.add(key.id()));
         deadLettered += plan.exhausted.size();
         bytes += plan.selectedBytes;

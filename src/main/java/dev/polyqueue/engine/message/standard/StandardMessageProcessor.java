@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.standard.ChannelRotation.Turn;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
@@ -90,8 +91,8 @@ public class StandardMessageProcessor {
     }
 
     /** Deletes deliveries or changes their visibility. */
-    public List<Settled> settle(List<Settlement> settlements) {
-        return new StandardSettlement(deliveries, settlements).run();
+    public List<Settled> settle(List<Settlement> settlements, Archiving archiving) {
+        return new StandardSettlement(deliveries, settlements, archiving).run();
     }
 
     /**

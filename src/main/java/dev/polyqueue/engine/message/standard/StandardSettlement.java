@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.store.Settlement;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,11 +24,13 @@ final class StandardSettlement {
 
     private final DeliveryRepository deliveries;
     private final List<Settlement> settlements;
+    private final Archiving archiving;
     private final Map<Settlement, Settled> results = new IdentityHashMap<>();
 
-    StandardSettlement(DeliveryRepository deliveries, List<Settlement> settlements) {
+    StandardSettlement(DeliveryRepository deliveries, List<Settlement> settlements, Archiving archiving) {
         this.deliveries = deliveries;
         this.settlements = settlements;
+        this.archiving = archiving;
     }
 
     List<Settled> run() {
@@ -92,7 +95,7 @@ final class StandardSettlement {
     private void apply(List<DeliveryKey> keys, Map<DeliveryId, Settlement> open) {
         boolean deletes = settlementAt(keys.get(0), open).deletes();
         Set<DeliveryId> found =
-                deletes ? deliveries.delete(keys) : deliveries.hide(keys, key -> settlementAt(key, open));
+                deletes ? deliveries.delete(keys, archiving) : deliveries.hide(keys, key -> settlementAt(key, open));
         for (DeliveryId id : found) {
             Settlement done = Objects.requireNonNull(open.remove(id));
             results.put(

@@ -2,9 +2,11 @@ package dev.polyqueue.engine.message.store;
 
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.ReplayOrigin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +27,23 @@ public final class PackedAttributes {
 
     private static final byte VERSION = 2;
 
+    /** The system attribute that stores {@link Attributes#replayOf}, as its ID and sequence number with a space. */
+    private static final String REPLAY_OF = "polyqueue:replayOf";
+
     private PackedAttributes() {}
 
     public static byte @Nullable [] pack(Attributes attributes) {
-        if (attributes.user().isEmpty() && attributes.system().isEmpty()) {
+        Map<String, String> system = attributes.system();
+        ReplayOrigin origin = attributes.replayOf();
+        if (origin != null) {
+            system = new HashMap<>(system);
+            system.put(REPLAY_OF, origin.id() + " " + origin.sequence());
+        }
+        if (attributes.user().isEmpty() && system.isEmpty()) {
             return null;
         }
         List<byte[]> parts = new ArrayList<>();
-        attributes.system().forEach((name, value) -> {
+        system.forEach((name, value) -> {
             parts.add(utf8(name));
             parts.add(utf8(value));
         });
@@ -50,7 +61,7 @@ public final class PackedAttributes {
         ByteBuffer out = ByteBuffer.allocate(size);
         out.put(VERSION);
         out.putInt(userBytes);
-        out.putShort((short) attributes.system().size());
+        out.putShort((short) system.size());
         out.putShort((short) attributes.user().size());
         attributes.user().forEach(attribute -> out.put((byte) (attribute.binary() ? 1 : 0)));
         parts.forEach(part -> out.putInt(part.length).put(part));
@@ -80,7 +91,13 @@ public final class PackedAttributes {
         for (boolean isBinary : binary) {
             user.add(new Attribute(text(in), text(in), bytes(in), isBinary));
         }
-        return new Attributes(user, system);
+        String origin = system.remove(REPLAY_OF);
+        return new Attributes(user, system, origin == null ? null : replayOrigin(origin));
+    }
+
+    private static ReplayOrigin replayOrigin(String stored) {
+        String[] numbers = stored.split(" ", 2);
+        return new ReplayOrigin(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
     }
 
     private static byte[] utf8(String text) {

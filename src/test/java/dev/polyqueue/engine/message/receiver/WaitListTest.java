@@ -1044,6 +1044,6 @@ class WaitListTest {
     }
 
     private static ConsumerGroup consumerGroup(int id) {
-        return new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
+        return new ConsumerGroup(id, id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
     }
 }

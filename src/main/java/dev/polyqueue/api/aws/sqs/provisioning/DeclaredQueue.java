@@ -13,11 +13,13 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.Edits;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param policyLocation where the policy is declared, which may be in another template
  * @param attributes the checked attributes
  * @param destinations the queues that messages are copied and moved to
+ * @param archive null if it is not declared
  * @param tags the declared tags. A file adds them to the existing ones; a console request replaces those
  */
 record DeclaredQueue(
@@ -40,6 +43,7 @@ record DeclaredQueue(
         QueueKind kind,
         Map<QueueAttribute, String> attributes,
         Map<Forwarding, Destination> destinations,
+        @Nullable ArchivePeriod archive,
         Map<String, String> tags)
         implements Declared {
 
@@ -59,6 +63,9 @@ record DeclaredQueue(
         attributes.forEach((attribute, text) ->
                 values.put(attribute.wireName(), DeclaredPolicies.parseIfPolicy(attribute.wireName(), text)));
         destinationNames().forEach((forwarding, name) -> values.put(forwarding.key(), name));
+        if (archive != null) {
+            values.put(ArchivePeriod.KEY, Objects.toString(archive.text(), ""));
+        }
         tags.forEach((tag, value) -> values.put(Edits.tagKey(tag), value));
         return values;
     }
@@ -86,7 +93,7 @@ record DeclaredQueue(
                 targets.put(forwarding, new Destination(location, ""));
             }
         }
-        return new DeclaredQueue(location, redriveLocation, policyLocation, key, kind, all, targets, tags);
+        return new DeclaredQueue(location, redriveLocation, policyLocation, key, kind, all, targets, archive, tags);
     }
 
     /** Setting a KMS key has turned off SQS's own encryption, so removing the key resets both. */
@@ -134,7 +141,11 @@ record DeclaredQueue(
     /** @throws AwsException if the attributes contradict each other */
     QueueDraft draft() {
         QueueDefinition definition = QueueAttributes.newQueue(kind, attributes, tags);
-        return new QueueDraft(key, kind, Forwarding.changed(definition, destinationNames()));
+        return new QueueDraft(
+                key,
+                kind,
+                Forwarding.changed(definition, destinationNames())
+                        .withArchive(archive == null ? null : archive.period()));
     }
 
     /** This queue as a possible dead-letter queue of others. */

@@ -10,6 +10,7 @@ import dev.polyqueue.api.aws.sqs.queue.Tags;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Reconciler.Change;
@@ -38,6 +39,7 @@ final class QueueChange {
         this.edits = edits;
         compareAttributes();
         compareDestinations();
+        compareArchive();
         compareTags();
     }
 
@@ -73,6 +75,21 @@ final class QueueChange {
         });
     }
 
+    private void compareArchive() {
+        ArchivePeriod before = ArchivePeriod.of(present.definition());
+        ArchivePeriod after = ArchivePeriod.of(withArchive(present.definition()));
+        if (!after.equals(before)) {
+            differences.add(Difference.between(ArchivePeriod.KEY, before.text(), after.text()));
+        }
+    }
+
+    private QueueDefinition withArchive(QueueDefinition definition) {
+        return edits.touches(ArchivePeriod.KEY)
+                ? Objects.requireNonNullElse(declared.archive(), ArchivePeriod.DEFAULT)
+                        .applyTo(definition)
+                : definition;
+    }
+
     private void compareTags() {
         Map<String, String> before = present.definition().tags();
         Map<String, String> after = edits.applyToTags(before, declared.tags());
@@ -86,7 +103,7 @@ final class QueueChange {
     QueueDefinition applyTo(QueueDefinition definition) {
         Map<String, String> tags = edits.applyToTags(definition.tags(), declared.tags());
         Tags.check(tags, declared.key().name());
-        return Forwarding.changed(QueueAttributes.changed(present, definition, attributes), destinations)
+        return Forwarding.changed(QueueAttributes.changed(present, withArchive(definition), attributes), destinations)
                 .withTags(tags);
     }
 

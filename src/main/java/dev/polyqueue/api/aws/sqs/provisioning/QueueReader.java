@@ -21,6 +21,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
@@ -46,7 +47,7 @@ final class QueueReader {
                     QueueAttribute.settable().stream(),
                     Stream.of(DEAD_LETTER_QUEUE),
                     Stream.of(Forwarding.values()).map(Forwarding::key),
-                    Stream.of(TAGS))
+                    Stream.of(ArchivePeriod.KEY, TAGS))
             .flatMap(keys -> keys)
             .toList();
 
@@ -123,6 +124,7 @@ final class QueueReader {
                 kind,
                 attributes(),
                 destinations(),
+                ArchivePeriod.read(section),
                 tags());
     }
 

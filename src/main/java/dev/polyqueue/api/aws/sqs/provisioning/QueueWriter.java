@@ -9,6 +9,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.FileEntry;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,7 +41,8 @@ record QueueWriter(AwsSettings settings, QueueService queues) {
         }
         Forwarding.of(queue.definition())
                 .forEach((forwarding, name) -> entry.put(forwarding.key(), exists(queue, name) ? name : null));
-        return entry.put(QueueReader.TAGS, queue.definition().tags());
+        return entry.put(ArchivePeriod.KEY, ArchivePeriod.of(queue.definition()).text())
+                .put(QueueReader.TAGS, queue.definition().tags());
     }
 
     private boolean exists(Queue source, @Nullable String name) {

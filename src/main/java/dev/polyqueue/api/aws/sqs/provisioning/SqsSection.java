@@ -18,6 +18,7 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
@@ -171,7 +172,8 @@ public final class SqsSection implements ApiSection {
             QueueDefinition declared = queue.draft().definition();
             return new QueueChange(queue, present, edits.keepingMessages(retention, present, declared))
                     .in(engine.queues())
-                    .losing(retention, () -> Losses.ofRetention(present, declared, engine));
+                    .losing(retention, () -> Losses.ofRetention(present, declared, engine))
+                    .losing(ArchivePeriod.KEY, () -> Losses.ofArchive(present, declared, engine));
         }
     }
 }

@@ -161,7 +161,8 @@ public final class QueueAttributes {
      */
     public static QueueDefinition changed(
             Queue queue, QueueDefinition definition, Map<QueueAttribute, String> changes) {
-        QueueDefinition changed = definition(apply(of(queue, definition), changes), definition.tags());
+        QueueDefinition changed = definition(apply(of(queue, definition), changes), definition.tags())
+                .withArchive(definition.archive());
         if (!changes.containsKey(REDRIVE_POLICY)) {
             changed = changed.withAttributes(OwnerResolver.keep(definition.attributes(), changed.attributes()));
         }

@@ -1,0 +1,10 @@
+package dev.polyqueue.engine.message.archive;
+
+/**
+ * A consumer group's archive, with its queue's settings. Durations are in milliseconds.
+ *
+ * @param id see {@link dev.polyqueue.engine.queue.ConsumerGroup#archiveId}
+ * @param retention the queue's retention period
+ * @param period how long it keeps a message; 0 if it takes no new ones
+ */
+record Archive(long queueId, int consumerGroupId, int id, String account, long retention, long period) {}

@@ -1,0 +1,15 @@
+package dev.polyqueue.engine.message.archive;
+
+/**
+ * What an archive holds.
+ *
+ * @param period how long its messages are kept, in milliseconds. One that was turned off keeps its last period
+ * @param evictedUntil when the newest message finished that was deleted early, to make room; 0 if none was
+ */
+public record ArchiveUsage(long messages, long bytes, long period, long evictedUntil) {
+
+    /** The usage under a queue's current period, which is 0 if its archive is off. */
+    ArchiveUsage under(long currentPeriod) {
+        return currentPeriod == 0 ? this : new ArchiveUsage(messages, bytes, currentPeriod, evictedUntil);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+
+/** Turns on an archive, and searches, replays and deletes its messages in a browser. */
+@Slow
+class ArchiveBrowserIT {
+
+    @AutoClose
+    private final ConsolePages pages = new ConsolePages(TestServer.shared());
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+    private final String queue = client.createQueue("orders");
+
+    @Test
+    void aConsumedOrderIsFoundAndReplayed() {
+        pages.open(client.pathOf("orders") + "?view=settings");
+        pages.seeText("Off (the server’s default)");
+        pages.press("Edit");
+        pages.fill("Archive", "7d");
+        pages.press("Save");
+        pages.see(By.partialLinkText("Archive")).click();
+        pages.seeText("No archived messages");
+        client.passThrough(queue, "{\"id\":4711}", "{\"id\":4712}");
+
+        pages.open("search?account=" + client.account + "&by=body&name=id&value=4711");
+        WebElement found = pages.see(By.cssSelector("[aria-label='In queues and archives'] a.row"));
+        assertThat(found.getText()).startsWith("Deleted");
+        pages.picture("archive-search");
+        found.click();
+        pages.seeTexts("article h2:has(.mark)", "Archived");
+        assertThat(pages.buttons()).contains("Replay", "Delete").doesNotContain("Release", "Redrive");
+        pages.picture("archived-message");
+
+        pages.open(client.pathOf("orders") + "?state=archived");
+        pages.fill("Finished", "Last hour");
+        pages.seeRows(2);
+        pages.picture("archive");
+        pages.press("Replay all matches");
+        pages.seeText("Replay 2 messages?");
+        pages.seeText("that are archived and finished in the last hour");
+        pages.press("Replay");
+        pages.seeText("Replayed 2 messages.");
+
+        pages.see(By.partialLinkText("Visible")).click();
+        pages.seeTexts(".list .tag", "Replay", "Replay");
+    }
+
+    @Test
+    void theDialogsSayWhatTheArchiveKeeps() {
+        client.change("PATCH", "/orders", "{'archive':'7d'}");
+        client.send(queue, "private");
+        pages.open(client.pathOf("orders"));
+        pages.press("Purge");
+        pages.seeText("They are not archived. The archive keeps the messages that it already has.");
+        pages.press("Cancel");
+
+        deleteTicked("The archive will keep it for");
+        pages.see(By.partialLinkText("Archive")).click();
+        pages.see(By.cssSelector("tr.archived"));
+        deleteTicked("This cannot be undone.");
+
+        pages.seeText("No archived messages");
+    }
+
+    private void deleteTicked(String explanation) {
+        pages.see(By.cssSelector("tbody .choice input")).click();
+        pages.press("Delete");
+        pages.seeText(explanation);
+        pages.press("Delete");
+        pages.seeNoText(explanation);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The archives give way: to their size limit, and to a full disk. */
+class ArchiveLimitsIT {
+
+    /** That server archives by default, up to 1 MB. */
+    @Test
+    void theOldestMessagesOfAllArchivesMakeRoomAndTheQueueAndAMetricSaySo() {
+        TestServer server = SharedServer.LIMITED.get();
+        ConsoleClient client = new ConsoleClient(server);
+        client.post("", "{\"name\":\"unarchived\",\"archive\":\"off\"}");
+        client.passThrough(client.urlOf("unarchived"), "forgotten");
+        client.passThrough(client.createQueue("quiet"), "oldest");
+        String busy = client.createQueue("busy");
+        assertThat(client.listed("body", "/quiet/messages?state=archived")).containsExactly("oldest");
+        assertThat(client.listed("body", "/unarchived/messages?state=archived")).isEmpty();
+        assertThat(client.get("/quiet").at("/archive/groups/primary").has("evictedUntil"))
+                .isFalse();
+
+        Stream.of("a", "b", "c", "d", "e").forEach(letter -> client.passThrough(busy, letter.repeat(250_000)));
+
+        await().untilAsserted(() -> {
+            assertThat(client.listed("body", "/quiet/messages?state=archived")).isEmpty();
+            assertThat(client.listed("body", "/busy/messages?state=archived"))
+                    .map(body -> body.substring(0, 1))
+                    .containsExactly("e", "d", "c", "b");
+            assertThat(client.request("GET", "/actuator/prometheus", Map.of()).body())
+                    .containsPattern("(?m)^polyqueue_archive_evicted_messages_total [1-9]")
+                    .contains("polyqueue_archive_limit_bytes 1048576");
+        });
+        assertThat(client.get("/quiet").at("/archive/groups/primary").has("evictedUntil"))
+                .isTrue();
+    }
+
+    @Test
+    @UsesExclusiveServer
+    void aDeleteSucceedsIfTheDatabaseHasNoRoomForTheArchive() {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        ConsoleClient client = new ConsoleClient(server);
+        client.post("", "{\"name\":\"orders\",\"archive\":\"1d\"}");
+        server.database().createTriggers("""
+                CREATE FUNCTION refuse_archive() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER no_room BEFORE INSERT ON archived_message FOR EACH ROW EXECUTE FUNCTION refuse_archive()""");
+        try {
+            client.send(client.urlOf("orders"), "a");
+            String receipt =
+                    client.receive(client.urlOf("orders"), 1).getFirst().receiptHandle();
+
+            // Not through the SDK, which would repeat a failed request
+            String delete = "/%s/orders?Action=DeleteMessage&ReceiptHandle=%s"
+                    .formatted(client.account, ConsoleClient.encode(receipt));
+            assertThat(client.request("GET", delete, Map.of()).statusCode()).isEqualTo(200);
+
+            assertThat(client.bodies("orders")).isEmpty();
+            assertThat(client.get("/orders").at("/archive/suspended").booleanValue())
+                    .isTrue();
+        } finally {
+            server.database().jdbc().execute("DROP FUNCTION refuse_archive CASCADE");
+        }
+    }
+}

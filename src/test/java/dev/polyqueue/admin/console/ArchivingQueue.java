@@ -1,0 +1,205 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.awaitility.Awaitility.await;
+
+import com.aliyun.mns.client.MNSClient;
+import com.aliyun.mns.common.auth.SignVersion;
+import com.oracle.bmc.queue.QueueClient;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.mns.conformance.RawMns;
+import dev.polyqueue.api.oci.Tenancies;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.TestQueue;
+import dev.polyqueue.testing.TestServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A queue of any kind, used through its API's SDK and the console's API. It keeps messages for an hour, and archives
+ * them for a week. Its account's clock stands still.
+ */
+final class ArchivingQueue implements AutoCloseable {
+
+    enum Kind {
+        SQS("sqs: {queues: [{name: orders, MessageRetentionPeriod: 3600, archive: 7d}]}"),
+        SQS_FIFO("""
+                sqs:
+                  queues:
+                    - {name: orders.fifo, FifoQueue: true, ContentBasedDeduplication: true,
+                       MessageRetentionPeriod: 3600, archive: 7d}"""),
+        OCI("oci: {compartmentId: shop, queues: [{displayName: orders, retentionInSeconds: 3600, archive: 7d}]}"),
+        OCI_FIFO("""
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - {displayName: orders, queueType: FIFO, fifoConfig: {isContentBasedDedupEnabled: true},
+                       retentionInSeconds: 3600, archive: 7d}"""),
+        MNS("mns: {queues: [{name: orders, MessageRetentionPeriod: 3600, archive: 7d}]}"),
+        MNS_FIFO("mns: {queues: [{name: orders, QueueType: fifo, MessageRetentionPeriod: 3600, archive: 7d}]}");
+
+        private final String file;
+
+        Kind(String file) {
+            this.file = file;
+        }
+
+        String api() {
+            return name().substring(0, 3);
+        }
+
+        boolean isFifo() {
+            return name().endsWith("FIFO");
+        }
+    }
+
+    /** A received message, and how to delete it. */
+    record Held(String body, Runnable delete) {}
+
+    private static final String GROUP = "Ada";
+
+    final ConsoleClient client = new ConsoleClient(TestServer.shared());
+    private final Kind kind;
+    private final String key;
+    private final @Nullable QueueClient oci;
+    private final @Nullable MNSClient mns;
+
+    ArchivingQueue(Kind kind) {
+        String url = TestServer.shared().url();
+        this.kind = kind;
+        client.declare(kind.file);
+        client.clock("freeze", "{}");
+        key = client.get("/" + (kind == Kind.SQS_FIFO ? "orders.fifo" : "orders"))
+                .get("key")
+                .stringValue();
+        oci = kind.api().equals("OCI") ? Clients.data(url, Clients.caller(Tenancies.named(client.account))) : null;
+        mns = kind.api().equals("MNS") ? Mns.client(url, SignVersion.V4, client.account, "secret") : null;
+    }
+
+    /** A path of the console's API, below the queue. */
+    String path(String rest) {
+        return "/" + key + rest;
+    }
+
+    private TestQueue ociQueue() {
+        return new TestQueue(oci, client.get(path("")).at("/attributes/id").stringValue());
+    }
+
+    private dev.polyqueue.api.mns.conformance.TestQueue mnsQueue() {
+        return new dev.polyqueue.api.mns.conformance.TestQueue(
+                mns.getQueueRef(key), key, new RawMns(TestServer.shared().url()));
+    }
+
+    void send(String... bodies) {
+        String group = kind.isFifo() ? GROUP : null;
+        for (String body : bodies) {
+            if (oci != null) {
+                ociQueue().putTo(GROUP, body);
+            } else if (mns != null) {
+                mnsQueue().put(body, message -> message.setMessageGroupId(group));
+            } else {
+                client.sqs.sendMessage(send ->
+                        send.queueUrl(client.urlOf(key)).messageBody(body).messageGroupId(group));
+            }
+        }
+    }
+
+    List<Held> receive() {
+        if (oci != null) {
+            TestQueue queue = ociQueue();
+            return queue.get(get -> get.limit(10)).stream()
+                    .map(message -> new Held(message.getContent(), () -> queue.delete(message.getReceipt())))
+                    .toList();
+        }
+        if (mns != null) {
+            return Stream.ofNullable(mnsQueue().pop())
+                    .map(message -> new Held(
+                            message.getMessageBodyAsRawString(), () -> deleteInMns(message.getReceiptHandle())))
+                    .toList();
+        }
+        String url = client.urlOf(key);
+        return client.receive(url, 10).stream()
+                .map(message -> new Held(
+                        message.body(),
+                        () -> client.sqs.deleteMessage(
+                                delete -> delete.queueUrl(url).receiptHandle(message.receiptHandle()))))
+                .toList();
+    }
+
+    private void deleteInMns(String handle) {
+        assertThatNoException().isThrownBy(() -> mns.getQueueRef(key).deleteMessage(handle));
+    }
+
+    /** Receives and deletes all messages, those of each receive in reverse order, a second apart. */
+    List<String> consume() {
+        List<String> bodies = new ArrayList<>();
+        for (List<Held> batch = receive(); !batch.isEmpty(); batch = receive()) {
+            batch.forEach(held -> bodies.add(held.body()));
+            for (Held held : batch.reversed()) {
+                held.delete().run();
+                advance("1s");
+            }
+        }
+        return bodies;
+    }
+
+    void advance(String duration) {
+        client.clock("advance", "{\"by\":\"" + duration + "\"}");
+    }
+
+    String now() {
+        return client.get(path("")).get("now").stringValue();
+    }
+
+    /** The bodies of the archived messages that match, the newest first. */
+    List<String> archived(String query) {
+        return client.listed("body", path("/messages?state=archived&" + query));
+    }
+
+    long archivedCount() {
+        return client.get(path("")).at("/archive/groups/primary/messages").asLong(0);
+    }
+
+    /** Selects archived messages for a task, and returns the task's path. */
+    String select(String action, String query) {
+        JsonNode created =
+                client.post(path("/tasks?state=archived&" + query), "{\"action\":\"" + action + "\",\"start\":false}");
+        assertThat(created.has("id")).as("%s", created).isTrue();
+        String task = path("/tasks/" + created.get("id").stringValue());
+        assertThat(awaitOtherStatus(task, "selecting").get("status").stringValue())
+                .isEqualTo("selected");
+        return task;
+    }
+
+    /** Runs a task, and returns how many messages it has changed and skipped. */
+    List<Integer> run(String task) {
+        client.post(task + "/start", "");
+        JsonNode ended = awaitOtherStatus(task, "running");
+        assertThat(ended.get("status").stringValue()).isEqualTo("completed");
+        return List.of(ended.get("done").intValue(), ended.get("changed").intValue());
+    }
+
+    List<Integer> replay(String query) {
+        return run(select("replay", query));
+    }
+
+    private JsonNode awaitOtherStatus(String task, String status) {
+        return await().until(
+                        () -> client.get(task),
+                        found -> !found.get("status").stringValue().equals(status));
+    }
+
+    @Override
+    public void close() {
+        if (oci != null) {
+            oci.close();
+        }
+        if (mns != null) {
+            mns.close();
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.oracle.bmc.queue.QueueClient;
+import com.oracle.bmc.queue.model.GetMessage;
+import dev.polyqueue.admin.console.ArchivingQueue.Held;
+import dev.polyqueue.admin.console.ArchivingQueue.Kind;
+import dev.polyqueue.api.oci.Tenancies;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.FifoQueue;
+import dev.polyqueue.api.oci.conformance.TestQueue;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import software.amazon.awssdk.services.sqs.model.Message;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Archived messages are sent again, once each, to the consumer group that had them. */
+class ReplayIT {
+
+    @ParameterizedTest
+    @EnumSource
+    void aPeriodArrivesOnceInItsOrderOfSendingAndAgainWithoutItsReplays(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send("earlier");
+            queue.consume();
+            String period = "finishedAfter=" + queue.now();
+            queue.send("a", "b", "c");
+            queue.consume();
+            List<String> ids = queue.client.listed("id", queue.path("/messages?state=archived&" + period));
+
+            assertThat(queue.replay(period)).containsExactly(3, 0);
+            assertThat(queue.client.listed("replayOf", queue.path("/messages")))
+                    .containsExactlyInAnyOrderElementsOf(ids);
+            assertThat(queue.consume()).containsExactly("a", "b", "c");
+            assertThat(queue.archived(period)).containsExactlyInAnyOrder("a", "b", "c", "a", "b", "c");
+
+            assertThat(queue.replay(period)).containsExactly(3, 0);
+            assertThat(queue.consume()).containsExactly("a", "b", "c");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMessageIsSkippedWhileItsLastReplayIsInTheQueue(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.replay("");
+
+            assertThat(queue.client
+                            .get(queue.select("replay", ""))
+                            .get("changed")
+                            .intValue())
+                    .isOne();
+            assertThat(queue.replay("")).as("visible").containsExactly(0, 1);
+            assertThat(queue.receive()).extracting(Held::body).containsExactly("a");
+            assertThat(queue.replay("")).as("in flight").containsExactly(0, 1);
+
+            queue.client.status("POST", queue.path("/purge"));
+            assertThat(queue.replay("")).containsExactly(1, 0);
+        }
+    }
+
+    @Test
+    void aReplayWaitsInAPausedQueueWhoseArchiveGoesOn() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS_FIFO)) {
+            queue.send("a");
+            Held held = queue.receive().getFirst();
+            queue.client.change("PUT", queue.path("/pause"), "{}");
+            held.delete().run();
+
+            assertThat(queue.replay("")).containsExactly(1, 0);
+            assertThat(queue.receive()).isEmpty();
+            queue.client.status("DELETE", queue.path("/pause"));
+            assertThat(queue.consume()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void twoTasksOrRequestsForTheSameSelectionSendItOnce() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
+            queue.send("a");
+            queue.consume();
+            String ticked = "{'action':'replay','messages':['%s']}"
+                    .formatted(queue.client
+                            .listed("key", "/orders/messages?state=archived")
+                            .getFirst());
+            String first = queue.select("replay", "");
+            String second = queue.select("replay", "");
+
+            assertThat(queue.run(first)).containsExactly(1, 0);
+            assertThat(queue.consume()).containsExactly("a");
+            assertThat(queue.run(second)).containsExactly(0, 1);
+            assertThat(queue.client.change("POST", "/orders/actions", ticked).body())
+                    .contains("\"done\":0");
+            assertThat(queue.receive()).isEmpty();
+        }
+    }
+
+    @Test
+    void aReplayKeepsItsAttributesAndIsNotCopied() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
+            ConsoleClient client = queue.client;
+            String url = client.urlOf("orders");
+            client.createQueue("copy");
+            client.change("PATCH", "/orders", "{'copyTo':'copy'}");
+            client.sendWithAttribute(url, "red one", "color", "red");
+            client.sendWithAttribute(url, "blue one", "color", "blue");
+            queue.consume();
+
+            queue.replay("attribute.color=red");
+
+            List<Message> replays = client.receive(url, 10);
+            assertThat(replays).extracting(Message::body).containsExactly("red one");
+            assertThat(replays.getFirst().messageAttributes()).containsOnlyKeys("color");
+            assertThat(replays.getFirst().attributesAsStrings()).containsEntry("ApproximateReceiveCount", "1");
+            assertThat(client.bodies("copy")).hasSize(2);
+        }
+    }
+
+    @Test
+    void aLargeReplayFollowsItsRateAndCanBeStopped() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
+            ConsoleClient client = queue.client;
+            client.sendMany("orders", 1_100);
+            queue.advance("1h");
+            String task = queue.select("replay", "");
+            assertThat(client.get(task).get("selected").intValue()).isEqualTo(1_100);
+
+            client.post(task + "/start?perSecond=10", "");
+            await().until(() -> client.get(task).get("done").intValue() == 1);
+            queue.advance("1s");
+            await().until(() -> client.get(task).get("done").intValue() == 11);
+            client.status("DELETE", task);
+
+            assertThat(queue.replay("")).containsExactly(1_089, 11);
+            assertThat(client.change("GET", "/orders/export", "")
+                            .body()
+                            .lines()
+                            .map(line -> JsonMapper.shared()
+                                    .readTree(line)
+                                    .get("body")
+                                    .stringValue()))
+                    .hasSize(1_100)
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void aSharedMessageIsReplayedToOneConsumerGroupWithoutGainingMetadata() {
+        ConsoleClient client = new ConsoleClient(TestServer.shared());
+        client.declare("""
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - displayName: orders
+                      archive: 1d
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: billing}]""");
+        try (QueueClient sdk =
+                Clients.data(TestServer.shared().url(), Clients.caller(Tenancies.named(client.account)))) {
+            TestQueue queue = new TestQueue(
+                    sdk, client.get("/orders").at("/attributes/id").stringValue());
+            String billing =
+                    "group=" + client.get("/orders").at("/groups/2/name").stringValue();
+            queue.put("shared");
+            queue.delete(queue.one().getReceipt());
+
+            assertThat(replayFirst(client, "/orders", "group=primary")).isOne();
+
+            GetMessage replay = queue.one();
+            assertThat(replay.getContent()).isEqualTo("shared");
+            assertThat(replay.getMetadata()).isNull();
+            assertThat(client.listed("replayOf", "/orders/messages?" + billing)).containsExactly("");
+            assertThat(client.listed("body", "/orders/messages?state=archived&" + billing))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aFinishedDeadLetterReturnsToItsDeadLetterGroup() {
+        ConsoleClient client = new ConsoleClient(TestServer.shared());
+        FifoQueue queue = FifoQueue.create(TestServer.shared(), client.account, "'deadLetterQueueDeliveryCount':1");
+        String path = "/" + queue.id().substring(queue.id().lastIndexOf('.') + 1);
+        client.change("PATCH", path, "{'archive':'1d'}");
+        queue.put("Ada", "poison");
+        queue.hide(queue.get().getFirst(), 0);
+        queue.deadLetters()
+                .delete(await().until(queue.deadLetters()::get, found -> !found.isEmpty())
+                        .getFirst());
+
+        assertThat(replayFirst(client, path, "group=primary-dlq")).isOne();
+
+        assertThat(queue.get()).isEmpty();
+        assertThat(FifoQueue.contents(queue.deadLetters().get())).containsExactly("poison");
+    }
+
+    private static int replayFirst(ConsoleClient client, String queue, String group) {
+        String key = client.listed("key", queue + "/messages?state=archived&" + group)
+                .getFirst();
+        return client.post(queue + "/actions?" + group, "{\"action\":\"replay\",\"messages\":[\"" + key + "\"]}")
+                .path("done")
+                .asInt();
+    }
+}
