@@ -116,17 +116,19 @@ public final class Attempts {
         if (end < 0) {
             return -1;
         }
-        int index = startOfStay(all, end);
-        for (; index < end && all.get(index).number() < receipt.receiveCount(); index++) {
-            if (all.get(index).receivedAt() > receipt.receivedAt()) {
-                return -1;
-            }
+        int start = startOfStay(all, end);
+        int index = start;
+        while (index < end && all.get(index).number() < receipt.receiveCount()) {
+            index++;
         }
         if (index == all.size()) {
             return -1;
         }
         if (all.get(index).number() == receipt.receiveCount()) {
             return all.get(index).isOf(receipt) ? index : -1;
+        }
+        if (index > start && all.get(start).receivedAt() > receipt.receivedAt()) {
+            return -1;
         }
         all.add(index, DeliveryAttempt.provenBy(receipt));
         return index;

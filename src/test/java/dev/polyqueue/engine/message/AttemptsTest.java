@@ -113,6 +113,14 @@ class AttemptsTest {
     }
 
     @Test
+    void anAttemptIsFoundAlthoughAnEarlierOneHasALaterTime() {
+        Attempts clockAhead = Attempts.NONE.plus(DeliveryAttempt.received(1, LATER, "key", LATER));
+
+        assertThat(received(clockAhead, 2, 2).withError(receipt(2), false, "no"))
+                .isPresent();
+    }
+
+    @Test
     void attemptsWithTheSameNumberInTwoQueuesAreToldApart() {
         Attempts attempts = received(received(Attempts.NONE, 1, 1).deadLettered(10_000), 1, 1);
 
