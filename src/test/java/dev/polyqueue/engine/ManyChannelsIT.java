@@ -123,6 +123,37 @@ class ManyChannelsIT {
                 .isEmpty();
     }
 
+    @Test
+    void channelsThatShareABucketAreBothListed() {
+        send(Stream.of("c17439", "c24164", "c2", "c17439").map(Channel::named));
+        engine.send(queue, "no channel");
+
+        assertThat(list("", 10)).containsExactly("c17439", "c2", "c24164");
+        assertThat(list("", 2)).containsExactly("c17439", "c2");
+        assertThat(list("c2", 2)).containsExactly("c24164");
+    }
+
+    @Test
+    void aLargeGroupListsThemTooAndStaysCurrent() {
+        send(Stream.of("c17439", "c24164").map(Channel::named));
+        server.database().jdbc().update("""
+                INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, body)
+                SELECT queue_id, consumer_group_id, bucket, visible_at, n, sent_at, channel, body
+                FROM delivery, generate_series(1, 25000) AS n
+                WHERE queue_id = ? AND consumer_group_id = ? AND channel = 'c17439'
+                """, queue.id(), queue.primary().id());
+
+        assertThat(list("", 10)).containsExactly("c17439", "c24164");
+        send(Stream.of(Channel.named("new")));
+        assertThat(list("", 10)).containsExactly("c17439", "c24164", "new");
+        engine.messages.purge(queue, List.of(queue.primary()), List.of(Channel.named("c24164")));
+        assertThat(list("", 10)).containsExactly("c17439", "new");
+    }
+
+    private List<String> list(String after, int limit) {
+        return engine.queries.channels(queue, queue.primary(), null, after, limit);
+    }
+
     private void sendToChannels(int count) {
         send(IntStream.range(0, count).mapToObj(n -> Channel.named("c" + n)));
     }

@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,15 +44,16 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * hot statements find their rows by the primary key, and none reads a whole table.
  */
 @Slow
+@TestInstance(Lifecycle.PER_CLASS)
 class PlansIT {
 
-    private static TestServer server;
-    private static Connection explaining;
+    private TestServer server;
+    private Connection explaining;
 
     /** As they are most of the time: PostgreSQL has counted the rows when there were no messages. */
     @BeforeAll
-    static void analyzeEmptyTables() throws SQLException {
-        server = TestServer.start();
+    void analyzeEmptyTables() throws Exception {
+        server = startServer();
         try (Connection connection = server.database().connect();
                 Statement analyze = connection.createStatement()) {
             analyze.execute("VACUUM ANALYZE");
@@ -59,8 +62,16 @@ class PlansIT {
         explaining = connect(details.getJdbcUrl(), details.getUsername(), details.getPassword());
     }
 
+    TestServer startServer() throws Exception {
+        return TestServer.start();
+    }
+
+    TestDatabase newDatabaseWithTables() throws Exception {
+        return TestPostgres.newDatabaseWithTables();
+    }
+
     @AfterAll
-    static void stop() throws SQLException {
+    void stop() throws Exception {
         explaining.close();
         server.close();
     }
@@ -278,7 +289,7 @@ class PlansIT {
     private static final Map<String, List<String>> ARGUMENTS = Map.of(
             "0", List.of("after", "bucket", "expiredUntil", "sentAfter", "startReadyAt", "startSequence"),
             "1", List.of("consumerGroupId", "firstSequence", "position", "queueId", "queueIds", "receives", "sequence"),
-            "10", List.of("lastSequence", "limit", "maxReceives", "perGroup"),
+            "10", List.of("lastSequence", "limit", "maxReceives", "perGroup", "wanted"),
             "1500", List.of("channel", "last", "messageGroup"),
             "2000", List.of("now"),
             "5000", List.of("lookAhead", "maxBytes", "newestId", "retention", "until"),
@@ -361,9 +372,9 @@ class PlansIT {
     /** PostgreSQL has counted the rows either while the tables were empty, or after they were filled. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void statementsOnAFifoChannelDoNotReadThousandsOfBusyOnes(boolean counted) throws SQLException {
+    void statementsOnAFifoChannelDoNotReadThousandsOfBusyOnes(boolean counted) throws Exception {
         assumeFalse(PostgresChoice.isCitus(), "Nothing is distributed here");
-        TestDatabase database = TestPostgres.newDatabaseWithTables();
+        TestDatabase database = newDatabaseWithTables();
         for (String table : List.of("fifo_delivery", "fifo_message_group", "fifo_deduplication")) {
             database.jdbc().execute("ALTER TABLE " + table + " SET (autovacuum_enabled = false)");
         }
@@ -388,6 +399,32 @@ class PlansIT {
 
         assertThat(rowsRead)
                 .allSatisfy((statement, rows) -> assertThat(rows).as(statement).isBetween(1L, 50L));
+    }
+
+    /** PostgreSQL 18 would skip them by itself, so only {@link InstalledPostgresPlansIT} can fail. */
+    @Test
+    void theSearchForVisibleChannelsDoesNotReadTheMessagesInFlight() throws Exception {
+        assumeFalse(PostgresChoice.isCitus(), "Nothing is distributed here");
+        TestDatabase database = newDatabaseWithTables();
+        database.jdbc().execute("""
+                INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id) VALUES (1, 1, 1);
+                INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at)
+                SELECT 1, 1, 7 + n % 2, 9000 + n, n, 1000 FROM generate_series(1, 100000) AS n
+                UNION ALL SELECT 1, 1, 9, 1000, 0, 1000
+                """);
+        String text = STATEMENTS.get("DeliveryRepository.VISIBLE_CHANNELS");
+
+        try (Connection connection = connect(database.url(), database.user(), database.password())) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+            jdbc.execute("SET plan_cache_mode = force_generic_plan; PREPARE statement AS " + numbered(text));
+            connection.setAutoCommit(false);
+
+            assertThat(jdbc.query("EXECUTE statement(" + arguments(text) + ")", (row, n) -> row.getInt("bucket")))
+                    .containsExactly(9);
+            assertThat(jdbc.queryForObject(
+                            "SELECT pg_stat_get_xact_blocks_fetched('delivery_pkey'::regclass)", Long.class))
+                    .isBetween(1L, 50L);
+        }
     }
 
     private static String arguments(String text) {
@@ -442,7 +479,7 @@ class PlansIT {
         assertThat(statements()).containsAll(HOT.keySet()).containsAll(READ_ALL).containsAll(ALL_SHARDS);
     }
 
-    private static String plan(String statement) throws Exception {
+    private String plan(String statement) throws Exception {
         assumeFalse(PostgresChoice.isCitus(), "Citus makes no plan without the values of the parameters");
         StringBuilder plans = new StringBuilder();
         for (String text : STATEMENTS.get(statement).split(";\n")) {
@@ -451,12 +488,18 @@ class PlansIT {
         return plans.toString();
     }
 
-    private static String explain(String text) throws SQLException {
-        return lines("EXPLAIN (GENERIC_PLAN, COSTS OFF) " + numbered(text));
+    /** {@code EXPLAIN (GENERIC_PLAN)} would need PostgreSQL 16. */
+    private String explain(String text) throws SQLException {
+        try (Statement prepare = explaining.createStatement()) {
+            prepare.execute("DEALLOCATE ALL; SET plan_cache_mode = force_generic_plan");
+            prepare.execute("PREPARE statement AS " + numbered(text));
+        }
+        String nulls = parameters(text).stream().map(_ -> "NULL").collect(Collectors.joining(", "));
+        return lines("EXPLAIN (COSTS OFF) EXECUTE statement" + (nulls.isEmpty() ? "" : "(" + nulls + ")"));
     }
 
     /** Explains with a placeholder value of each parameter's type, and with arrays of one such element. */
-    private static String explainForOneQueue(String text) throws SQLException {
+    private String explainForOneQueue(String text) throws SQLException {
         try (Statement prepare = explaining.createStatement()) {
             prepare.execute("DEALLOCATE ALL");
             prepare.execute("PREPARE statement AS " + numbered(text));
@@ -487,7 +530,7 @@ class PlansIT {
         return PARAMETER.matcher(text).replaceAll(name -> "\\$" + (names.indexOf(name.group(1)) + 1));
     }
 
-    private static String lines(String query) throws SQLException {
+    private String lines(String query) throws SQLException {
         try (Statement explain = explaining.createStatement();
                 ResultSet lines = explain.executeQuery(query)) {
             StringBuilder plan = new StringBuilder();
@@ -499,7 +542,7 @@ class PlansIT {
     }
 
     /** A connection with the settings of the server's, but without its protocol, which asks for the parameters. */
-    private static Connection connect(String url, String user, String password) throws SQLException {
+    private Connection connect(String url, String user, String password) throws SQLException {
         Connection connection = DriverManager.getConnection(
                 url + (url.contains("?") ? "&" : "?") + "preferQueryMode=simple", user, password);
         List<String> settings = server.bean("shortTransactions", TransactionExecutor.class)

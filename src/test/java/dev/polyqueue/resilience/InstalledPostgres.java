@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A server of the operating system's PostgreSQL, which has all client programs. Skips the test if there is none. */
-final class InstalledPostgres {
+public final class InstalledPostgres {
 
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
 
@@ -24,7 +24,7 @@ final class InstalledPostgres {
     private final Path programs;
     private final String directory;
 
-    InstalledPostgres() throws Exception {
+    public InstalledPostgres() throws Exception {
         Optional<Path> newest = newest();
         assumeTrue(newest.isPresent(), "No PostgreSQL in " + INSTALLED);
         programs = newest.get();
@@ -34,7 +34,7 @@ final class InstalledPostgres {
         run(program("pg_ctl"), "-D", directory + "/data", "-l", directory + "/log", "-o", options, "-w", "start");
     }
 
-    void stop() throws Exception {
+    public void stop() throws Exception {
         run(program("pg_ctl"), "-D", directory + "/data", "-m", "immediate", "stop");
         run("rm", "-rf", directory);
     }
@@ -44,7 +44,7 @@ final class InstalledPostgres {
         return directory;
     }
 
-    TestDatabase create(String name) throws Exception {
+    public TestDatabase create(String name) throws Exception {
         run(connected("createdb", name));
         return new TestDatabase(name, "jdbc:postgresql://127.0.0.1:" + port + "/" + name, "postgres", "any");
     }

@@ -45,7 +45,11 @@ public final class TestPostgres {
      * distributed, and a wait for a lock fails after ten seconds.
      */
     public static TestDatabase newDatabaseWithTables() {
-        TestDatabase database = newDatabase();
+        return withTables(newDatabase());
+    }
+
+    /** Like {@link #newDatabaseWithTables}, in a given empty database. */
+    public static TestDatabase withTables(TestDatabase database) {
         Flyway.configure()
                 .dataSource(database.url(), database.user(), database.password())
                 .placeholders(Map.of("citus", "false"))

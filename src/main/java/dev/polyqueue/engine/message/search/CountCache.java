@@ -31,8 +31,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Service
 class CountCache {
 
-    private static final Pacing COUNT_PACING = Pacing.times(50).atLeast(Duration.ofSeconds(1));
-    private static final long LARGE_GROUP = 20_000;
+    static final Pacing COUNT_PACING = Pacing.times(50).atLeast(Duration.ofSeconds(1));
+    static final long LARGE_GROUP = 20_000;
     private static final int MAX_COUNTS = 10_000;
 
     private enum Scope {

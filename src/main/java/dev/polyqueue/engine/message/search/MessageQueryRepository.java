@@ -20,6 +20,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -76,23 +77,7 @@ class MessageQueryRepository {
             GROUP BY waiting.position
             """);
 
-    /**
-     * Lists the channels of a consumer group, by reading the first unexpired message of each bucket. Here and in
-     * {@link #PEEK}, the lower bound on {@code visible_at} lets the index skip an expired backlog.
-     */
-    private static final String CHANNELS = MessageSql.expand("""
-            SELECT next.channel
-            FROM ${allBuckets(queue_id = :queueId AND consumer_group_id = :consumerGroupId)} AS used
-            CROSS JOIN LATERAL (
-              SELECT channel FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
-                AND visible_at > :sentAfter AND sent_at > :sentAfter
-              ORDER BY visible_at, id LIMIT 1) AS next
-            WHERE next.channel > :after
-            ORDER BY next.channel LIMIT :limit
-            """);
-
-    /** Like {@link #CHANNELS}, for one channel. */
+    /** Finds a channel. Here and in {@link #PEEK}, the lower bound on {@code visible_at} skips an expired backlog. */
     private static final String ONE_CHANNEL = """
             SELECT channel FROM delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = :bucket
@@ -120,7 +105,7 @@ class MessageQueryRepository {
                             AND scope = wanted.name) AS remembered
             """;
 
-    /** Like {@link #CHANNELS}. A channel has an unexpired message if its last one has not expired. */
+    /** Lists the channels of a FIFO queue. A channel has an unexpired message if its last one has not expired. */
     private static final String FIFO_CHANNELS = """
             SELECT message_group AS channel FROM fifo_message_group AS known
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
@@ -339,16 +324,18 @@ class MessageQueryRepository {
         return channel == null ? null : channel.name();
     }
 
-    /** See {@link MessageQueryService#channels}. Messages sent at {@code sentAfter} or earlier have expired. */
+    /**
+     * See {@link MessageQueryService#channels}. Messages sent at {@code sentAfter} or earlier have expired.
+     *
+     * @param only required in a standard queue, whose channels {@link ChannelListService} lists
+     */
     List<String> channels(
             Queue queue, int consumerGroupId, @Nullable String only, String after, int limit, long sentAfter) {
         StatementSpec select;
         if (queue.isFifo()) {
             select = jdbc.sql(FIFO_CHANNELS).param("last", only == null ? MessageSearchRepository.LAST_GROUP : only);
-        } else if (only == null) {
-            select = jdbc.sql(CHANNELS);
         } else {
-            select = jdbc.sql(ONE_CHANNEL).param("bucket", Channel.named(only).bucket());
+            select = jdbc.sql(ONE_CHANNEL).param("bucket", Channel.named(Objects.requireNonNull(only)).bucket());
         }
         return select.param("queueId", queue.id())
                 .param("channel", only)

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.deadletter.move.DueDeadLetterService;
+import dev.polyqueue.engine.message.search.ChannelListRepository.Page;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -32,6 +33,7 @@ public class MessageQueryService {
 
     private final MessageQueryRepository repository;
     private final CountCache counts;
+    private final ChannelListService channels;
     private final DueDeadLetterService deadLetters;
     private final TransactionRunner transactions;
     /** The number of browses that can run at once. They share the memory. */
@@ -43,6 +45,7 @@ public class MessageQueryService {
     MessageQueryService(
             MessageQueryRepository repository,
             CountCache counts,
+            ChannelListService channels,
             DueDeadLetterService deadLetters,
             TransactionRunner transactions,
             WorkerPool readPool,
@@ -50,6 +53,7 @@ public class MessageQueryService {
             ClockRegistry clocks) {
         this.repository = repository;
         this.counts = counts;
+        this.channels = channels;
         this.deadLetters = deadLetters;
         this.transactions = transactions;
         this.browseShares = readPool.threads();
@@ -117,6 +121,9 @@ public class MessageQueryService {
             Queue queue, ConsumerGroup consumerGroup, @Nullable String only, String after, int limit) {
         moveDueDeadLetters(List.of(queue));
         long sentAfter = queue.expiredUntil(clocks.now(queue.account()));
+        if (only == null && !queue.isFifo()) {
+            return channels.list(new Page(queue.id(), consumerGroup.id(), after, limit, sentAfter));
+        }
         return transactions.call(() -> repository.channels(queue, consumerGroup.id(), only, after, limit, sentAfter));
     }
 

@@ -342,10 +342,16 @@ public class DeliveryRepository {
                    ARRAY(SELECT id FROM purged ORDER BY consumer_group_id, id) AS ids
             """);
 
+    /** A jump in the index costs as much as scanning a few hundred entries, so only this many are tried in a span. */
+    private static final int MAX_JUMPS = 32;
+
     /**
      * Lists the next channel buckets that have a visible delivery, for each {@link ChannelSearch}. The spans lead once
      * around the ring, and leave out the default bucket, whose dead entries only a watermark can skip. PostgreSQL walks
      * them only until it has enough rows. A paused consumer group has none, or its claim would try each.
+     *
+     * <p>A bucket whose first delivery is hidden has no visible one, so the walk jumps over the rest of it. After
+     * {@link #MAX_JUMPS} such buckets, they are probably many and small, so it scans for the next visible delivery.
      */
     private static final String VISIBLE_CHANNELS = MessageSql.expand("""
             SELECT found.bucket, search.number
@@ -357,14 +363,24 @@ public class DeliveryRepository {
                            (greatest(search.after, ${defaultBucket}) + 1, ${maxBucket}),
                            (${minBucket}, least(search.after, ${defaultBucket} - 1)),
                            (${defaultBucket} + 1, search.after)) AS span(low, high)
-              ${walkBuckets(${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
-                            AND visible_at <= search.now)}
+              CROSS JOIN LATERAL (
+                WITH RECURSIVE walk AS (
+                  SELECT span.low::int8 - 1 AS bucket, false AS visible, 0 AS jumps
+                  UNION ALL
+                  SELECT next.bucket, next.visible, walk.jumps + (NOT next.visible)::int4
+                  FROM walk CROSS JOIN LATERAL (
+                    SELECT bucket, visible_at <= search.now AS visible FROM delivery
+                    WHERE ${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
+                      AND bucket > walk.bucket AND bucket <= span.high
+                      AND visible_at <= CASE WHEN walk.jumps < ${maxJumps} THEN ${anyTime} ELSE search.now END
+                    ORDER BY bucket, visible_at LIMIT 1) AS next)
+                SELECT bucket::int4 FROM walk WHERE visible) AS walked
               WHERE span.low <= span.high AND EXISTS (
                 SELECT 1 FROM active_consumer_group
                 WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id
                   AND consumer_group_id = search.consumer_group_id AND paused_until <= search.now)
               LIMIT search.wanted) AS found
-            """);
+            """, Map.of("maxJumps", MAX_JUMPS, "anyTime", Long.MAX_VALUE));
 
     /** A delivery after its claim, with the {@code change_id} that the claim has written. */
     record Claimed(DeliveryRow row, long changeId) {}
