@@ -36,6 +36,17 @@ class IncidentLogIT {
     }
 
     @Test
+    void aReplayIsLoggedWithItsFilterAndCount() {
+        client.declare("sqs: {queues: [{name: orders, archive: 7d}]}");
+        client.passThrough(client.urlOf("orders"), "wanted", "other");
+
+        client.post("/orders/tasks?state=archived&search=wanted", "{\"action\": \"replay\"}");
+
+        assertThat(awaitLine("task "))
+                .contains(" filter=search=wanted&state=archived action=replay selected=1 count=1 status=completed ");
+    }
+
+    @Test
     void aStoppedTaskIsLoggedOnlyIfItHadStarted() {
         client.createQueue("orders");
         client.sendMany("orders", 200);
