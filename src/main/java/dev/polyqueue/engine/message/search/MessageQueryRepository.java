@@ -335,7 +335,8 @@ class MessageQueryRepository {
         if (queue.isFifo()) {
             select = jdbc.sql(FIFO_CHANNELS).param("last", only == null ? MessageSearchRepository.LAST_GROUP : only);
         } else {
-            select = jdbc.sql(ONE_CHANNEL).param("bucket", Channel.named(Objects.requireNonNull(only)).bucket());
+            select = jdbc.sql(ONE_CHANNEL)
+                    .param("bucket", Channel.named(Objects.requireNonNull(only)).bucket());
         }
         return select.param("queueId", queue.id())
                 .param("channel", only)

@@ -353,7 +353,8 @@ public class DeliveryRepository {
      * <p>A bucket whose first delivery is hidden has no visible one, so the walk jumps over the rest of it. After
      * {@link #MAX_JUMPS} such buckets, they are probably many and small, so it scans for the next visible delivery.
      */
-    private static final String VISIBLE_CHANNELS = MessageSql.expand("""
+    private static final String VISIBLE_CHANNELS =
+            MessageSql.expand("""
             SELECT found.bucket, search.number
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :now::int8[], :after::int8[], :wanted::int4[])
                  WITH ORDINALITY AS search(queue_id, consumer_group_id, now, after, wanted, number)
