@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +70,30 @@ final class Checker {
                         stalls())
                 .flatMap(violations -> violations)
                 .sorted(Comparator.comparing(Violation::rule))
+                .toList();
+    }
+
+    /**
+     * Compares the archives with the history, once consumers have emptied the queues.
+     *
+     * @param archives for each message's name, the archive of each of its copies
+     */
+    List<Violation> wronglyArchived(Map<String, List<String>> archives) {
+        Map<String, Long> deliveredBy = messages.stream()
+                .filter(message -> !message.deliveries().isEmpty())
+                .collect(groupingBy(message -> message.deliveries().getFirst().message(), Collectors.counting()));
+        return Stream.concat(deliveredBy.keySet().stream(), archives.keySet().stream())
+                .distinct()
+                .<Violation>mapMulti((name, violations) -> {
+                    List<String> places = archives.getOrDefault(name, List.of());
+                    long queues = deliveredBy.getOrDefault(name, 0L);
+                    if (places.size() != queues || Set.copyOf(places).size() != queues) {
+                        violations.accept(new Violation(
+                                Rule.ARCHIVED_ONCE,
+                                "%s was delivered by %d queues, but is archived in %s"
+                                        .formatted(name, queues, places)));
+                    }
+                })
                 .toList();
     }
 

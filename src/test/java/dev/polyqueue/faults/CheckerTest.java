@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.faults.Operation.Delivery;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -700,5 +701,22 @@ class CheckerTest {
         script.send(6, 7, ACKNOWLEDGED, "a");
         script.consume(8, "a");
         assertThat(script.brokenRules()).containsExactly(Rule.PROGRESS);
+    }
+
+    @Test
+    void aConsumedMessageMustBeInEachOfItsArchivesOnce() {
+        Script script = new Script(QueueType.MNS);
+        Script other = script.otherQueue();
+        script.publish(0, 1, ACKNOWLEDGED, "a", other);
+        script.consume(2, "a");
+        other.consume(2, "a");
+
+        assertThat(script.brokenRules(Map.of("a", List.of("queue", "other")))).isEmpty();
+        assertThat(List.<Map<String, List<String>>>of(
+                        Map.of(),
+                        Map.of("a", List.of("queue")),
+                        Map.of("a", List.of("queue", "queue")),
+                        Map.of("a", List.of("queue", "other"), "unsent", List.of("queue"))))
+                .allSatisfy(archives -> assertThat(script.brokenRules(archives)).containsExactly(Rule.ARCHIVED_ONCE));
     }
 }

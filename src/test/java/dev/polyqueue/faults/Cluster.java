@@ -51,6 +51,7 @@ final class Cluster implements AutoCloseable {
             environment.merge("POLYQUEUE_DATABASE_NODES", "127.0.0.1:" + toNode.port(), "%s,%s"::formatted);
         }
         int number = nodes.size() + 1;
+        environment.put("POLYQUEUE_ARCHIVE_PERIOD", "1d");
         environment.put("POLYQUEUE_LAMBDA_ENDPOINT", startEndpoint(number));
         Node node = new Node(
                 number,

@@ -68,7 +68,7 @@ final class FaultRuns {
             nemesis.run(schedule);
             function.stopFailing();
             workload.drain(nemesis.running());
-            violations = workload.violations();
+            violations = workload.violations(nemesis.running().getFirst());
             assertThat(violations.stream().limit(VIOLATIONS_SHOWN))
                     .as("the first of %d violations with seed %d, see %s", violations.size(), schedule.seed(), evidence)
                     .isEmpty();

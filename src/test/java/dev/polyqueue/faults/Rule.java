@@ -32,6 +32,8 @@ enum Rule {
     RECEIVE_COUNT_GROWS,
     /** A receipt handle works as long as its API says, and no longer. */
     RECEIPT_HANDLES,
+    /** In the end, a message is in the archive of each queue that has delivered it, once, and in no other. */
+    ARCHIVED_ONCE,
     /** After a fault has healed, every server sends, delivers and deletes on every queue again. */
     PROGRESS
 }

@@ -139,6 +139,12 @@ final class Script {
         return history;
     }
 
+    /** @param archives for each message's name, the archive of each of its copies */
+    List<Rule> brokenRules(Map<String, List<String>> archives) {
+        return new Checker(history, List.of(queue))
+                .wronglyArchived(archives).stream().map(Violation::rule).toList();
+    }
+
     List<Rule> brokenRules() {
         return new Checker(history, List.of(queue))
                 .violations().stream().map(Violation::rule).distinct().toList();

@@ -94,9 +94,21 @@ final class Workload implements AutoCloseable {
     }
 
     /** The violations of all rules. Call it after {@link #drain}. */
-    List<Violation> violations() {
-        return Stream.concat(endpoints.lost(history).stream(), new Checker(history, queues()).violations().stream())
+    List<Violation> violations(Node node) throws IOException {
+        Checker checker = new Checker(history, queues());
+        return Stream.of(endpoints.lost(history), checker.violations(), wronglyArchived(checker, node))
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    /** A mapping may delete its last messages only now, or after a timeout. */
+    private List<Violation> wronglyArchived(Checker checker, Node node) throws IOException {
+        long deadline = history.now() + PATIENT.toNanos();
+        List<Violation> violations;
+        do {
+            violations = checker.wronglyArchived(ArchivedMessages.read(http(node, PATIENT)));
+        } while (!violations.isEmpty() && history.now() < deadline);
+        return violations;
     }
 
     List<Queue> queues() {
