@@ -38,6 +38,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 class BackupCommandIT {
 
     private static final String BODIES = "SELECT body FROM message";
+    private static final String ARCHIVED = "SELECT convert_from(body, 'UTF8') FROM archived_message";
     private static final String SERVERS = "SELECT id FROM running_server";
 
     @TempDir
@@ -47,8 +48,9 @@ class BackupCommandIT {
     void aBackupUnderLoadRestoresIntoTheBundledDatabaseAndAnInstalledOne() throws Exception {
         Path source = DataDirectory.fresh();
         Set<String> expected;
+        Set<String> sent;
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(source);
-                TestServer server = TestServer.on(databaseOf(postgres));
+                TestServer server = TestServer.on(databaseOf(postgres), "polyqueue.archive.period=1d");
                 SqsClient sqs = Clients.sqs(server.url())) {
             String queueUrl = Clients.createQueue(sqs, "orders");
             Ledger ledger = new Ledger();
@@ -61,6 +63,7 @@ class BackupCommandIT {
             try (ContinuousLoad load = ContinuousLoad.start(sqs, queueUrl, ledger)) {
                 await().until(() -> ledger.deletions() > 0);
                 expected = ledger.confirmedSends();
+                sent = Set.copyOf(expected);
                 assertThat(run(0, "backup", "--polyqueue.data-dir=" + source))
                         .startsWith("Backed up the data directory");
                 expected.removeAll(ledger.attemptedDeletes());
@@ -73,6 +76,9 @@ class BackupCommandIT {
         List<String> restored;
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(target)) {
             restored = databaseOf(postgres).jdbc().queryForList(BODIES, String.class);
+            assertThat(databaseOf(postgres).jdbc().queryForList(BODIES + " UNION ALL " + ARCHIVED, String.class))
+                    .doesNotHaveDuplicates()
+                    .containsAll(sent);
         }
         assertThat(restored).doesNotHaveDuplicates().containsAll(expected).hasSizeGreaterThanOrEqualTo(20);
 
