@@ -400,6 +400,46 @@ class TemplatesIT {
     }
 
     @Test
+    void aConditionalEventARepeatedSubscriptionAndAPlaceholderLoadAsOnAws() {
+        String template = """
+                Transform: [AWS::LanguageExtensions, AWS::Serverless-2016-10-31]
+                Parameters: {Mail: {Type: String, Default: ''}}
+                Conditions: {Live: !Equals [a, a]}
+                Resources:
+                  Orders: {Type: AWS::SQS::Queue}
+                  News:
+                    Type: AWS::SNS::Topic
+                    Connectors: {ToOrders: {Properties: {Destination: {Id: Orders}, Permissions: [Write]}}}
+                    Properties:
+                      Subscription:
+                        - {Protocol: sqs, Endpoint: !GetAtt Orders.Arn}
+                        - {Protocol: email, Endpoint: !Ref Mail}
+                  Again:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: !Ref News, Protocol: sqs, Endpoint: !GetAtt Orders.Arn, RawMessageDelivery: no}
+                  Audit:
+                    Type: AWS::Serverless::Function
+                    Properties:
+                      Events:
+                        Work: !If [Live, {Type: SQS, Properties: {Queue: !GetAtt Orders.Arn}}, !Ref AWS::NoValue]
+                """;
+        JsonNode account = ok(declare(template, Map.of()));
+        attach("Audit");
+
+        publish(account, "an order", "order");
+
+        assertThat(handler.awaitInvocations(1).get(0).bodies())
+                .singleElement()
+                .asString()
+                .contains("an order");
+        assertThat(account.at("/warnings")).singleElement().asString().contains("skipping a subscription", "Set Mail");
+        assertThat(declare(template.replace("Delivery: no", "Delivery: yes"), Map.of())
+                        .toString())
+                .contains("status=400", "already declared at");
+        assertThat(declare(template, Map.of("Mail", "nobody")).toString()).contains("status=400", "Endpoint");
+    }
+
+    @Test
     void onlyATemplateGetsAWarningForFifoQueueFalse() {
         String template = """
                 Parameters: {Fifo: {Type: String}}

@@ -31,7 +31,8 @@ final class Application {
             Map<String, String> supplied,
             Exports exports,
             Deployment test,
-            String defaultAccount) {
+            String defaultAccount,
+            Findings findings) {
         Budget budget = new Budget();
         List<Deployment> deployments = new ArrayList<>();
         List<String> files =
@@ -52,11 +53,12 @@ final class Application {
                             Objects.toString(stack.region(), test.region()));
             Template template = new Template(this, budget, exports, document, name, givenName, synthesized, supplied);
             templates.add(template);
-            template.resources().forEach(resource -> idCounts.merge(resource.id(), 1, Integer::sum));
             deployments.add(synthesized); // the CDK has written it out, whatever a test supplies
             deployments.add(template.deployment());
         }
         this.translation = new Translation(test, defaultAccount, deployments);
+        templates.forEach(template -> template.addDerivedResources(findings));
+        resources().forEach(resource -> idCounts.merge(resource.id(), 1, Integer::sum));
     }
 
     /** The file's name without extensions, or else the nearest directory that tells it from the other files. */

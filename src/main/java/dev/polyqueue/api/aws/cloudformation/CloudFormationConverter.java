@@ -105,7 +105,8 @@ public final class CloudFormationConverter implements TemplateConverter {
                     supplied,
                     exports,
                     new Deployment(account, settings.region()),
-                    settings.account());
+                    settings.account(),
+                    findings);
             Converted converted;
             try {
                 converted = new Conversion(application, exports, findings).run(first, parameters.keySet());

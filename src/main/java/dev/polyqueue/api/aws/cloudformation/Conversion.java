@@ -61,14 +61,13 @@ record Conversion(Application application, Exports exports, Findings findings) {
         if (templates.stream().anyMatch(template -> InvokePermissions.isOpaque(template, loaded))) {
             known.doubtAll();
         }
-        Value queueFile = new QueueFileWriter(translation, findings).write(file, parts);
+        List<Part> distinct = new RepeatedSubscriptions(translation).removeFrom(parts);
+        Value queueFile = new QueueFileWriter(translation, findings).write(file, distinct);
         new InvokePermissions(application, exports, functions.byName()).warn(parts, loaded, findings);
         warnOfUnknownKeys(file, givenKeys);
-        for (Resource macro : application.ofType(Resource.MACRO)) {
-            findings.warn(macro.location(), "skipping " + macro.id() + ", which has no plain Type");
-        }
+        templates.forEach(template -> Macros.warnOfAll(template, findings));
         templates.forEach(template -> new SourceScanner(template, created).warn(findings));
-        String summary = summary(file, contents(created, parts), loaded);
+        String summary = summary(file, contents(created, distinct), loaded);
         return new Converted(queueFile, resources, known.routes(parts), summary, findings.warnings());
     }
 

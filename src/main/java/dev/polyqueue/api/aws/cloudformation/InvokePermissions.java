@@ -34,7 +34,6 @@ final class InvokePermissions {
 
     private static final Set<String> GRANTING_TYPES =
             Set.of(PERMISSION, SamTransform.CONNECTOR, Resource.SAM_FUNCTION, Resource.TOPIC);
-    private static final Pattern MACRO = Pattern.compile("(Fn::|!)(Transform|ForEach)");
 
     /** Lambda also accepts partial ARNs that look like a name with an alias. */
     private static final Pattern AMBIGUOUS_FUNCTION = Pattern.compile("function:|[0-9]{12}:(?!function:)");
@@ -88,14 +87,8 @@ final class InvokePermissions {
             return !loaded.contains(resource) || resource.at("Properties", "Parameters") != null;
         }
         return GRANTING_TYPES.contains(resource.type())
-                ? hasMacro(resource.body())
+                ? Macros.occurIn(resource.body())
                 : OPAQUE_TYPE.matcher(resource.type()).matches();
-    }
-
-    private static boolean hasMacro(Value value) {
-        return value instanceof Value.Entries mapping
-                && mapping.entries().stream()
-                        .anyMatch(entry -> MACRO.matcher(entry.key()).lookingAt() || hasMacro(entry.value()));
     }
 
     private void readNames() {
@@ -130,10 +123,12 @@ final class InvokePermissions {
     }
 
     private void readConnector(Resource connector) {
-        Value source = connector.at("Properties", "Source");
-        if (source != null && mayHaveType(connector, source, Resource.TOPIC)) {
+        for (Value source : SamTransform.ends(connector, "Source")) {
+            if (!mayHaveType(connector, source, Resource.TOPIC)) {
+                continue;
+            }
             String topic = topicName(connector, address(connector, source));
-            for (Value destination : Value.oneOrMore(connector.at("Properties", "Destination"))) {
+            for (Value destination : SamTransform.ends(connector, "Destination")) {
                 if (mayHaveType(connector, destination, Resource.FUNCTION, Resource.SAM_FUNCTION)) {
                     allow(functionName(connector, address(connector, destination)), topic);
                 }

@@ -77,31 +77,32 @@ record Policies(Set<Key> created, KnownPolicies known, Findings findings) {
 
     /** Whether a connector may lead from a topic to a queue, and has an end that no logical ID names. */
     private static boolean mayConnectUnreadably(Template template, Resource connector) {
-        Value source = connector.at("Properties", "Source");
-        return source != null
-                && InvokePermissions.mayHaveType(connector, source, Resource.TOPIC)
-                && Value.oneOrMore(connector.at("Properties", "Destination")).stream()
-                        .filter(destination -> InvokePermissions.mayHaveType(connector, destination, Resource.QUEUE))
-                        .flatMap(destination -> Stream.of(source, destination))
-                        .anyMatch(end -> template.resource(Value.text(end.at("Id"))) == null);
+        return attempt(() -> SamTransform.ends(connector, "Source").stream()
+                        .filter(source -> InvokePermissions.mayHaveType(connector, source, Resource.TOPIC))
+                        .flatMap(source -> SamTransform.ends(connector, "Destination").stream()
+                                .filter(end -> InvokePermissions.mayHaveType(connector, end, Resource.QUEUE))
+                                .flatMap(destination -> Stream.of(source, destination)))
+                        .anyMatch(end -> template.resource(Value.text(end.at("Id"))) == null))
+                .orElse(true);
     }
 
     /** A connector from a topic to a queue gives the queue a policy. */
     private static List<Target> destinations(Template template, Resource connector) {
-        Resource topic = template.resource(Value.text(connector.at("Properties", "Source", "Id")));
-        Value destination = connector.property("Destination");
-        if (topic == null || !topic.type().equals(Resource.TOPIC)) {
-            return List.of();
-        }
         List<Target> targets = new ArrayList<>();
-        for (Value each : Value.oneOrMore(destination)) {
-            Resource queue = template.resource(Value.text(each.at("Id")));
-            if (queue != null && queue.type().equals(Resource.QUEUE)) {
+        for (Resource topic : declaredEnds(template, connector, "Source", Resource.TOPIC)) {
+            for (Resource queue : declaredEnds(template, connector, "Destination", Resource.QUEUE)) {
                 Object policy = SamTransform.policy(Map.of("Ref", topic.id()), SamTransform.arnOf(queue.id()));
                 targets.add(new Target(queue::name, () -> Value.of(connector.location(), policy)));
             }
         }
         return targets;
+    }
+
+    private static List<Resource> declaredEnds(Template template, Resource connector, String property, String type) {
+        return SamTransform.ends(connector, property).stream()
+                .flatMap(end -> Stream.ofNullable(template.resource(Value.text(end.at("Id")))))
+                .filter(end -> end.type().equals(type))
+                .toList();
     }
 
     private static List<Target> targets(Resource policy, String one, String many) {

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.cloudformation;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
+import dev.polyqueue.api.aws.SubscriptionSyntax;
 import dev.polyqueue.api.aws.cloudformation.Part.Key;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.Location;
@@ -97,8 +98,12 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
         String protocol = Value.text(settings.at("Protocol")).toLowerCase(Locale.ROOT);
         Supplier<List<Part>> step = () -> subscribe(owner, topic, settings, protocol, endpoint);
         // A test has no use for the real mailbox or web server
-        boolean isEmulated = protocol.equals("sqs") || protocol.equals("lambda");
-        return (isEmulated ? findings.report(step) : findings.reportOrSkip("a subscription", step)).orElse(List.of());
+        return (isEmulated(protocol) ? findings.report(step) : findings.reportOrSkip("a subscription", step))
+                .orElse(List.of());
+    }
+
+    private static boolean isEmulated(String protocol) {
+        return protocol.equals("sqs") || protocol.equals("lambda");
     }
 
     private List<Part> subscribe(Resource owner, Key topic, Value settings, String protocol, @Nullable Value endpoint) {
@@ -120,6 +125,10 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
             if (isStandIn && !Value.text(address).contains(":deliverystream/")) {
                 findings.warn(location, "skipping a subscription because its delivery stream's ARN is unknown");
                 return List.of(); // as for a nested stack's or a custom resource's output
+            }
+            if (!isEmulated(protocol) && SubscriptionSyntax.isMalformed(protocol, Value.text(address))) {
+                // Skips it if it comes from a default. Otherwise it is refused when the queue file is read
+                var unused = owner.resolver(Mode.NO_DEFAULTS).resolve(endpoint);
             }
             keys.put("Endpoint", address);
             if (protocol.equals("lambda")) {

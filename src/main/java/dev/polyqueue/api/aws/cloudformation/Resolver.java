@@ -12,7 +12,9 @@ import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.Items;
 import dev.polyqueue.platform.yaml.Value.Scalar;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +33,8 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
     /** What to do about a value that only a deployment knows, unless the user has supplied it. */
     enum Mode {
         EXACT,
+        /** Like {@link #EXACT}, but takes the parameters' defaults for placeholders. */
+        NO_DEFAULTS,
         /** Invents the names and ARNs of resources that are not emulated. */
         STAND_INS,
         /** Invents everything. */
@@ -129,6 +133,28 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         return ((Entries) call).entries().get(0).value();
     }
 
+    static boolean isPlainMapping(Value value) {
+        return value instanceof Entries && functionOf(value) == null;
+    }
+
+    /** What a value may be if no condition is evaluated: the branches of its {@code Fn::If}s, or else itself. */
+    static List<Value> branches(@Nullable Value value) {
+        List<Value> branches = new ArrayList<>();
+        Deque<Value> open = new ArrayDeque<>(value == null ? List.of() : List.of(value));
+        while (!open.isEmpty()) {
+            Value next = open.remove();
+            String function = functionOf(next);
+            if ("Fn::If".equals(function)
+                    && argumentOf(next) instanceof Items list
+                    && list.values().size() == 3) {
+                open.addAll(list.values().subList(1, 3));
+            } else if (!"Ref".equals(function) || !Value.text(argumentOf(next)).equals("AWS::NoValue")) {
+                branches.add(next);
+            }
+        }
+        return branches;
+    }
+
     private @Nullable Value call(String function, Value argument, Location at) {
         return switch (function) {
             case "Ref" -> ref(text(argument), at);
@@ -147,10 +173,7 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                 yield split(text(arguments.get(1)), Pattern.quote(text(arguments.get(0))), at);
             }
             case "Fn::FindInMap" -> findInMap(arguments(function, argument, 3), at);
-            case "Fn::If" -> {
-                List<Value> arguments = arguments(function, argument, 3);
-                yield evaluate(arguments.get(template.condition(text(arguments.get(0)), at) ? 1 : 2));
-            }
+            case "Fn::If" -> evaluate(chosenBranch(argument, at));
             case "Fn::ToJsonString" -> toJsonString(resolve(argument), at);
             default -> {
                 Import wanted = importOf(function, argument);
@@ -162,6 +185,12 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                         Reason.MISSING, at, function + " is not supported here. Use a parameter instead");
             }
         };
+    }
+
+    /** The branch that an {@code Fn::If} with this argument chooses, which is not evaluated yet. */
+    Value chosenBranch(Value argument, Location at) {
+        List<Value> arguments = arguments("Fn::If", argument, 3);
+        return arguments.get(template.condition(text(arguments.get(0)), at) ? 1 : 2);
     }
 
     /** What a function reads from another stack; null if it is another kind of function. */
@@ -235,7 +264,13 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                                 && right != null
                                 && comparable(Yaml11.read(left)).equals(comparable(Yaml11.read(right)));
             }
-            default -> Boolean.parseBoolean(text(value));
+            default -> {
+                Value result = evaluate(value);
+                if (result instanceof Scalar && template.at("Conditions", Value.text(result)) != null) {
+                    throw invalid(value.location(), "to use this condition, write !Condition " + Value.text(result));
+                }
+                yield Yaml11.flag(Objects.requireNonNullElse(result, value));
+            }
         };
     }
 
@@ -289,7 +324,11 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                     at, found instanceof Entries mapping ? mapping.entries().size() : 0);
             found = found == null ? null : found.at(key);
             if (found == null && arguments.size() > 3) {
-                return evaluate(arguments.get(3).at("DefaultValue"));
+                Value fallback = arguments.get(3).at("DefaultValue");
+                if (fallback == null) {
+                    throw invalid(arguments.get(3).location(), "this must be a mapping with a DefaultValue");
+                }
+                return evaluate(fallback);
             }
             if (found == null) {
                 String cause = key.contains(deployment.account())
@@ -311,7 +350,7 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                 argument instanceof Items ? arguments("Fn::Sub", argument, 1).get(0) : argument;
         Map<String, Value> variables = template.members(
                 argument instanceof Items list && list.values().size() > 1
-                        ? list.values().get(1)
+                        ? evaluate(list.values().get(1))
                         : null);
         return replace(text(text), VARIABLE, at, written -> {
             String name = written.strip();
@@ -374,15 +413,38 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         } else if (value == null && fallback == null) {
             value = external(name, "the parameter " + name + ", which has no default,", at);
         } else if (value != null) {
-            checkAllowed(name, value, allowed, type, at);
+            for (String item : type.contains("List") ? listItems(value, at) : List.of(value)) {
+                checkAllowed(name, item, allowed, at);
+            }
+        } else if (mode == Mode.NO_DEFAULTS) {
+            value = external(name, "the parameter " + name + ", whose default is only a placeholder,", at);
         } else {
-            value = fallback instanceof Scalar && !Value.isNothing(fallback) ? text(fallback) : "";
+            value = defaultOf(name, fallback);
         }
         if (type.contains("List")) {
-            return split(value.strip(), " ?, ?", at);
+            return Value.of(at, listItems(value, at));
         }
         boolean isUnquoted = isUnquotedIn(Value.oneOrMore(fallback), value) || isUnquotedIn(allowed, value);
         return new Scalar(at, value, isUnquoted ? Value.Type.UNQUOTED_TEXT : Value.Type.TEXT);
+    }
+
+    private String defaultOf(String parameter, @Nullable Value fallback) {
+        if (fallback == null || Value.isNothing(fallback)) {
+            return "";
+        }
+        if (!(fallback instanceof Scalar)) {
+            throw invalid(
+                    fallback.location(),
+                    "the default of " + parameter + " must be a plain value, with commas between a list's items");
+        }
+        return text(fallback);
+    }
+
+    /** CloudFormation trims each item of a list parameter, unlike those of {@code Fn::Split}. */
+    private List<String> listItems(String value, Location at) {
+        return items(split(value, ",", at)).stream()
+                .map(item -> Value.text(item).strip())
+                .toList();
     }
 
     /** A parameter's value means what the template's own spelling of it means, even if it was supplied. */
@@ -393,8 +455,8 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
                         && scalar.text().equals(value));
     }
 
-    private void checkAllowed(String name, String value, List<Value> allowedValues, String type, Location at) {
-        if (!allowedValues.isEmpty() && !type.contains("List")) {
+    private void checkAllowed(String name, String value, List<Value> allowedValues, Location at) {
+        if (!allowedValues.isEmpty()) {
             List<Value> scalars =
                     allowedValues.stream().filter(Scalar.class::isInstance).toList();
             List<String> allowed = scalars.stream().map(this::text).toList();
@@ -456,7 +518,8 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
     private String standIn(String path, @Nullable Resource resource, String attribute, Location at) {
         boolean isArn = attribute.endsWith("Arn");
         boolean isName = attribute.equals("Ref") || attribute.endsWith("Id");
-        if (mode == Mode.EXACT || !isArn && !isName || template.supplied(path) != null) {
+        boolean invents = mode == Mode.STAND_INS || mode == Mode.GUESSES;
+        if (!invents || !isArn && !isName || template.supplied(path) != null) {
             return notEmulated(path, at);
         }
         String id = resource == null ? path.split("\\.", 2)[0] : declaredName(resource, at);

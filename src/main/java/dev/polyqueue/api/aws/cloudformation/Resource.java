@@ -86,7 +86,20 @@ record Resource(Template template, String id, String type, Location location, Va
         boolean isIgnored = ignored instanceof Value.Items names
                 ? names.values().stream().map(Value::text).anyMatch(name::equals)
                 : ignored != null;
-        return type.equals(SAM_FUNCTION) && !isIgnored ? template.at("Globals", "Function", name) : null;
+        Value globals = type.equals(SAM_FUNCTION) && !isIgnored
+                ? exact().evaluate(Macros.without(template.at("Globals", "Function")))
+                : null;
+        Value global = globals == null ? null : globals.at(name);
+        return template.samSeesFunctions() && replaces(at("Properties", name), global) ? null : global;
+    }
+
+    /** SAM merges only plain mappings. Otherwise the function's own value wins, even if it turns out to be none. */
+    private static boolean replaces(@Nullable Value own, @Nullable Value global) {
+        return own != null
+                && global != null
+                && (!Resolver.isPlainMapping(own)
+                        || !Resolver.isPlainMapping(global)
+                        || replaces(own.at("Variables"), global.at("Variables")));
     }
 
     /** Whether the resource has no condition, or a true one. */

@@ -9,6 +9,7 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.CdkManifest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,8 @@ final class Template {
 
     /** The longest text that a value may have. No API accepts a longer one. */
     static final int MAX_TEXT_LENGTH = 1 << 20;
+
+    static final String EXTENSIONS = "AWS::LanguageExtensions";
 
     private static final int MAX_ID_LENGTH = 255;
 
@@ -46,6 +49,7 @@ final class Template {
     private final Deployment deployment;
     private final Map<String, Resource> resources = new LinkedHashMap<>();
     private final Map<String, Value> parameters;
+    private final boolean samSeesFunctions;
 
     /** The keys of the supplied values that were asked for. */
     private final Set<String> usedKeys = new HashSet<>();
@@ -90,18 +94,54 @@ final class Template {
             String type = entry.key().startsWith("Fn::")
                     ? Resource.MACRO
                     : Value.text(entry.value().at("Type"));
-            Resource resource = new Resource(
-                    this, entry.key(), type.isEmpty() ? Resource.MACRO : type, entry.location(), entry.value());
-            add(resource);
-            SamTransform.expand(resource).forEach(this::add);
+            add(new Resource(
+                    this, entry.key(), type.isEmpty() ? Resource.MACRO : type, entry.location(), entry.value()));
         }
+        List<Value> transforms = Value.oneOrMore(document.at("Transform"));
+        this.samSeesFunctions = transforms.stream()
+                .takeWhile(each -> !Macros.isCustom(each) && !Value.text(each).equals(EXTENSIONS))
+                .anyMatch(each -> Value.text(each).startsWith("AWS::Serverless-"));
+    }
+
+    /** Adds what SAM generates, each after the resource that it comes from. */
+    void addDerivedResources(Findings findings) {
+        Map<String, Resource> written = new LinkedHashMap<>(resources);
+        List<Resource> all = new ArrayList<>();
+        for (Resource resource : written.values()) {
+            all.add(resource);
+            for (Resource derived : SamTransform.expand(resource, findings)) {
+                Resource other = written.get(derived.id());
+                if (other == null) {
+                    all.add(derived);
+                } else {
+                    findings.error(derived.location(), clash(derived, other) + ". Rename one of them");
+                }
+            }
+        }
+        resources.clear();
+        for (Resource resource : all) {
+            Resource replaced = resources.get(resource.id());
+            if (replaced != null) { // SAM compares only with the resources that were written
+                findings.warn(resource.location(), clash(resource, replaced) + ". As in SAM, only this one is kept");
+            }
+            add(resource);
+        }
+    }
+
+    private static String clash(Resource derived, Resource other) {
+        return "SAM generates an " + derived.type() + " with the logical ID " + Problems.excerpt(derived.id())
+                + " here, but that ID is already used at " + other.location();
+    }
+
+    /** Whether SAM gets the intrinsic functions as they are written, because no transform resolves them before it. */
+    boolean samSeesFunctions() {
+        return samSeesFunctions;
     }
 
     /** Whether a macro that is not one of AWS's rewrites a whole template. */
     static boolean usesMacro(Value document) {
         return document.at("Fn::Transform") != null
-                || Value.oneOrMore(document.at("Transform")).stream()
-                        .anyMatch(name -> !Value.text(name).startsWith("AWS::"));
+                || Value.oneOrMore(document.at("Transform")).stream().anyMatch(Macros::isCustom);
     }
 
     boolean usesMacro() {

@@ -69,12 +69,14 @@ record TemplateChecker(Findings findings) {
         }
         boolean isSam = type.startsWith("AWS::Serverless::"); // SAM ignores unknown attributes
         checkKeys(body, "a resource", Schema.ATTRIBUTES, PROPERTIES, properties, key -> !isSam);
-        checkProperties(body.at(PROPERTIES), type, properties);
-        checkEnvironment(body.at(PROPERTIES, "Environment"), PROPERTIES);
-        if (type.equals(Resource.SAM_FUNCTION)) {
-            checkEvents(body.at(PROPERTIES, "Events"));
-        } else if (body.at(PROPERTIES, "Tags") instanceof Value.Items tags) {
-            tags.values().forEach(tag -> checkKeys(tag, "a tag", List.of("Key", "Value"), key -> true));
+        for (Value given : Resolver.branches(body.at(PROPERTIES))) {
+            checkProperties(given, type, properties);
+            checkEnvironment(given.at("Environment"), PROPERTIES);
+            if (type.equals(Resource.SAM_FUNCTION)) {
+                Resolver.branches(given.at("Events")).forEach(this::checkEvents);
+            } else if (given.at("Tags") instanceof Value.Items tags) {
+                tags.values().forEach(tag -> checkKeys(tag, "a tag", List.of("Key", "Value"), key -> true));
+            }
         }
     }
 
@@ -95,11 +97,14 @@ record TemplateChecker(Findings findings) {
         return type.substring("AWS::".length(), type.lastIndexOf("::"));
     }
 
-    private void checkEvents(@Nullable Value events) {
+    private void checkEvents(Value events) {
         checkIsMapping(events, "Events");
-        for (Entry event : entries(events)) {
-            if (hasType(event, "an event", EVENT_KEYS)) {
-                checkEvent(event);
+        for (Entry written : entries(events)) {
+            for (Value branch : Resolver.branches(written.value())) {
+                Entry event = new Entry(written.location(), written.key(), branch);
+                if (hasType(event, "an event", EVENT_KEYS)) {
+                    checkEvent(event);
+                }
             }
         }
     }

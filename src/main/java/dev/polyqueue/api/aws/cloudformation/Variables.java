@@ -10,6 +10,7 @@ import dev.polyqueue.provisioning.TemplateResource.Unresolved;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,9 @@ final class Variables {
     Variables(Resource function, UnaryOperator<String> translate) {
         this.template = function.template();
         this.resolver = function.resolver(Mode.STAND_INS);
-        read(function.global("Environment"));
-        attempt(() -> function.property("Environment"), failure -> putUnresolved(TemplateResource.UNNAMED, failure))
-                .ifPresent(this::read);
+        Consumer<TemplateException> unreadable = failure -> putUnresolved(TemplateResource.UNNAMED, failure);
+        attempt(() -> function.global("Environment"), unreadable).ifPresent(this::read);
+        attempt(() -> function.property("Environment"), unreadable).ifPresent(this::read);
         resolved.replaceAll((name, text) -> translate.apply(text));
     }
 

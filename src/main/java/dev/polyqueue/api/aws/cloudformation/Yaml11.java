@@ -75,6 +75,14 @@ final class Yaml11 {
         return new Items(list.location(), items);
     }
 
+    /** @throws TemplateException if the value is neither true nor false */
+    static boolean flag(Value value) {
+        if (!isTrue(value) && !Value.text(read(value)).equalsIgnoreCase("false")) {
+            throw TemplateException.invalid(value.location(), "this must be true or false, not " + value.kind());
+        }
+        return isTrue(value);
+    }
+
     static boolean isTrue(@Nullable Value setting) {
         return setting != null && Boolean.parseBoolean(Value.text(read(setting)));
     }

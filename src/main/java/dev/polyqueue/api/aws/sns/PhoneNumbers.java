@@ -1,26 +1,20 @@
 package dev.polyqueue.api.aws.sns;
 
+import dev.polyqueue.api.aws.SubscriptionSyntax;
 import java.util.regex.Pattern;
 
 /** Phone numbers as SNS reads them (contract sections 3.1, 4.1). */
 public final class PhoneNumbers {
 
-    private static final Pattern FORMAT = Pattern.compile("\\+?[0-9]++(?:[-./][0-9]++)*+");
-
     private static final Pattern LAYOUT = Pattern.compile("[ ()]");
 
     private PhoneNumbers() {}
-
-    /** Whether the text can be the endpoint of a subscription. */
-    public static boolean isWellFormed(String text) {
-        return FORMAT.matcher(text).matches();
-    }
 
     /**
      * Whether the text is a phone number, if spaces and parentheses are ignored. Publish is not known to refuse them.
      */
     public static boolean isNumber(String text) {
-        return isWellFormed(LAYOUT.matcher(text).replaceAll(""));
+        return !SubscriptionSyntax.isMalformed("sms", LAYOUT.matcher(text).replaceAll(""));
     }
 
     /** The digits of a phone number, by which two spellings are compared. Any other text is returned unchanged. */

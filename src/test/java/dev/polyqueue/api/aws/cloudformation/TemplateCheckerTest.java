@@ -156,7 +156,6 @@ class TemplateCheckerTest {
             Timeout: 30      | Timeout: 30~>>>DeadLetterQueue: {Type: SQS, TargetArn: x}
             MemorySize: 256  | TimeoutPolicy: x~>Api: {Name: shop}
             Events:          | Events:~>>>>Later: {Type: Pipe, Properties: {Source: x}}
-            Events:          | Events:~>>>>Fn::Transform: {Name: 'AWS::Include'}
             TABLE: bills     | Timeout: 9~>>>>>Events: !Ref Name~>>>>>Role: {Ref: Name}
             Billing:         | Billing:~>>Notes: x
             Orders:          | Orders:~>>DeletionPolicy: Retain~>>Metadata: {a: b}

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import static dev.polyqueue.api.aws.SubscriptionSyntax.DEFAULTS;
+
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.DeclaredPolicies;
 import dev.polyqueue.api.aws.error.AwsError;
@@ -58,15 +60,6 @@ record DeclaredSubscription(
 
     /** The key of {@link #access} among the declared values. */
     private static final String ACCESS = "whether its queues need a policy";
-
-    /** For each attribute, the value that restores its default. */
-    private static final Map<String, String> DEFAULTS = Map.of(
-            SubscriptionAttributes.RAW, "false",
-            SubscriptionAttributes.FILTER_POLICY_SCOPE, "MessageAttributes",
-            SubscriptionAttributes.FILTER_POLICY, "",
-            SubscriptionAttributes.DELIVERY_POLICY, "",
-            SubscriptionAttributes.REDRIVE_POLICY, "",
-            SubscriptionAttributes.ROLE_ARN, "");
 
     /** A digest, because an endpoint may contain a password. */
     private static String name(String protocol, String endpoint) {

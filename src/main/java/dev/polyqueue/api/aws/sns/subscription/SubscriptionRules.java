@@ -15,9 +15,9 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.Limits;
+import dev.polyqueue.api.aws.SubscriptionSyntax;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
-import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
@@ -33,15 +33,12 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Definition;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
-import dev.polyqueue.platform.push.HttpAddress;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -62,7 +59,6 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
 
     private static final Set<String> JSON_ATTRIBUTES = Set.of(FILTER_POLICY, REDRIVE_POLICY);
     private static final int MAX_CHARS = 4_096;
-    private static final Pattern MAIL_ADDRESS = Pattern.compile("[^\\p{Cntrl} @]+@[^\\p{Cntrl} @]+");
 
     /**
      * Drafts a new, confirmed subscription with a random name.
@@ -165,25 +161,23 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     }
 
     private Endpoint endpoint(SubscriptionProtocol protocol, String address) {
+        boolean isWellFormed = !SubscriptionSyntax.isMalformed(protocol.wireName(), address);
         return switch (protocol) {
             case SQS -> queueEndpoint(address);
             case HTTP, HTTPS -> {
-                if (!address.toLowerCase(Locale.ROOT).startsWith(protocol.wireName() + "://")) {
+                if (!SubscriptionSyntax.hasScheme(protocol.wireName(), address)) {
                     throw SnsError.ENDPOINT_OF_OTHER_PROTOCOL.exception();
                 }
-                yield external(address, HttpAddress.of(address).isPresent());
+                yield external(address, isWellFormed);
             }
             case SMS -> {
-                if (!PhoneNumbers.isWellFormed(address)) {
+                if (!isWellFormed) {
                     throw SnsError.SMS_ENDPOINT.exception(address);
                 }
                 yield Endpoint.external(address);
             }
-            case EMAIL, EMAIL_JSON ->
-                external(address, MAIL_ADDRESS.matcher(address).matches());
-            case LAMBDA -> external(address, isArnOf(address, "lambda", "function:"));
-            case FIREHOSE -> external(address, isArnOf(address, "firehose", "deliverystream/"));
-            case APPLICATION -> external(address, isArnOf(address, "sns", "endpoint/"));
+            case EMAIL, EMAIL_JSON -> external(address, isWellFormed);
+            case LAMBDA, FIREHOSE, APPLICATION -> external(address, isWellFormed && isArn(address));
         };
     }
 
@@ -316,14 +310,6 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
 
     private static boolean isFifo(String queueName) {
         return queueName.endsWith(QueueNames.FIFO_SUFFIX);
-    }
-
-    private static boolean isArnOf(String text, String service, String resourceType) {
-        return isArn(text)
-                && Arn.parse(text)
-                        .filter(arn ->
-                                arn.service().equals(service) && arn.resource().startsWith(resourceType))
-                        .isPresent();
     }
 
     private static boolean isArn(String text) {
