@@ -9,6 +9,7 @@ import dev.polyqueue.platform.yaml.Located;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.TemplateConverter.BlockedRoute;
 import dev.polyqueue.provisioning.TemplateConverter.QueueRoute;
 import java.time.Duration;
 import java.util.List;
@@ -108,12 +109,12 @@ public interface ApiSection {
     }
 
     /**
-     * What the files that are applied together say about the queues that they subscribe.
+     * What the files that are applied together say about the queues and functions that they subscribe.
      *
      * @param isDeclared whether any of them {@linkplain Declarations#owns owns} a queue
      * @param checkedRoutes where a template subscribes its own queue, and tells what the queue's policy is
      */
-    record OwnQueues(Predicate<QueueKey> isDeclared, Set<QueueRoute> checkedRoutes) {}
+    record OwnQueues(Predicate<QueueKey> isDeclared, Set<QueueRoute> checkedRoutes, Set<BlockedRoute> blockedRoutes) {}
 
     /** A place where a file names a queue. */
     record QueueReference(Location location, QueueKey queue) {}

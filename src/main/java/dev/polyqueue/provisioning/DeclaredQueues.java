@@ -220,6 +220,9 @@ public final class DeclaredQueues {
                 queue -> declared.stream().anyMatch(each -> each.owns(queue)),
                 converted.stream()
                         .flatMap(file -> file.checkedRoutes().stream())
+                        .collect(Collectors.toSet()),
+                converted.stream()
+                        .flatMap(file -> file.blockedRoutes().stream())
                         .collect(Collectors.toSet()));
         return new Contents(
                 declared.stream().map(each -> each.withOwnQueues(own)).toList(), converted);

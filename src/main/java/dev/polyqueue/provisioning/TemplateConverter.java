@@ -30,6 +30,9 @@ public interface TemplateConverter {
     /** A subscription, identified by where it is declared, and the name of its queue or dead-letter queue. */
     record QueueRoute(Location subscription, String queue) {}
 
+    /** A subscription's queue, dead-letter queue or function that its topic certainly could not reach on AWS. */
+    record BlockedRoute(Location subscription, String topic, TemplateResource.Kind kind, String name) {}
+
     /**
      * A queue file, and what else the template had to say.
      *
@@ -41,11 +44,12 @@ public interface TemplateConverter {
             Value queueFile,
             List<TemplateResource> resources,
             Set<QueueRoute> checkedRoutes,
+            Set<BlockedRoute> blockedRoutes,
             String summary,
             List<String> warnings) {
 
         public static Converted unchanged(Value queueFile) {
-            return new Converted(queueFile, List.of(), Set.of(), "", List.of());
+            return new Converted(queueFile, List.of(), Set.of(), Set.of(), "", List.of());
         }
 
         public boolean isTemplate() {

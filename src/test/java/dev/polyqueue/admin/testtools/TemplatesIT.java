@@ -369,37 +369,6 @@ class TemplatesIT {
     }
 
     @Test
-    void aFunctionThatDoesNotAllowItsTopicGetsAWarningAndItsMessages() {
-        String template = """
-                Resources:
-                  Audit: {Type: AWS::Lambda::Function}
-                  News: {Type: AWS::SNS::Topic}
-                  All:
-                    Type: AWS::SNS::Subscription
-                    Properties: {TopicArn: !Ref News, Protocol: lambda, Endpoint: !GetAtt Audit.Arn}
-                """;
-        JsonNode account = ok(declare(template, Map.of()));
-        attach("Audit");
-
-        publish(account, "an order", "order");
-
-        assertThat(handler.awaitInvocations(1)).hasSize(1);
-        assertThat(account.at("/warnings"))
-                .singleElement()
-                .asString()
-                .contains("template.yaml:4:", "topic News", "function Audit", "AWS::Lambda::Permission");
-        assertThat(ok(declare(template + """
-                          Allow:
-                            Type: AWS::Lambda::Permission
-                            Properties:
-                              Action: lambda:InvokeFunction
-                              FunctionName: !Ref Audit
-                              Principal: sns.amazonaws.com
-                              SourceArn: !Ref News
-                        """, Map.of())).at("/warnings")).isEmpty();
-    }
-
-    @Test
     void aConditionalEventARepeatedSubscriptionAndAPlaceholderLoadAsOnAws() {
         String template = """
                 Transform: [AWS::LanguageExtensions, AWS::Serverless-2016-10-31]

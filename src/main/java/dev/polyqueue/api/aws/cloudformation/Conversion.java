@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.cloudformation.Part.Key;
 import dev.polyqueue.platform.http.ErrorMessages;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.TemplateConverter.BlockedRoute;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
@@ -63,12 +64,14 @@ record Conversion(Application application, Exports exports, Findings findings) {
         }
         List<Part> distinct = new RepeatedSubscriptions(translation).removeFrom(parts);
         Value queueFile = new QueueFileWriter(translation, findings).write(file, distinct);
-        new InvokePermissions(application, exports, functions.byName()).warn(parts, loaded, findings);
+        Set<BlockedRoute> blocked = new HashSet<>(new EncryptedQueues(translation, findings).blockedRoutes(parts));
+        blocked.addAll(
+                new InvokePermissions(application, exports, functions.byName()).blockedRoutes(parts, loaded, findings));
         warnOfUnknownKeys(file, givenKeys);
         templates.forEach(template -> Macros.warnOfAll(template, findings));
         templates.forEach(template -> new SourceScanner(template, created).warn(findings));
         String summary = summary(file, contents(created, distinct), loaded);
-        return new Converted(queueFile, resources, known.routes(parts), summary, findings.warnings());
+        return new Converted(queueFile, resources, known.routes(parts), blocked, summary, findings.warnings());
     }
 
     private void warnOfUnknownKeys(Location file, Set<String> givenKeys) {

@@ -4,8 +4,12 @@ import static dev.polyqueue.api.aws.cloudformation.Resource.PERMISSION;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.TemplateConverter.BlockedRoute;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,8 +22,8 @@ import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the functions that are subscribed to a topic, but do not allow it to invoke them. A false warning is worse than
- * a missing one, so a value that is unknown counts as fitting. Topics and functions are compared only by name.
+ * Finds the functions that are subscribed to a topic, but do not allow it to invoke them. They get no messages, so a
+ * value that is unknown counts as fitting. Topics and functions are compared only by name.
  *
  * @see <a href="https://docs.aws.amazon.com/lambda/latest/dg/with-sns.html">Invoking functions with SNS</a>
  */
@@ -61,7 +65,8 @@ final class InvokePermissions {
     }
 
     /** @param loaded includes the nested stacks whose templates were given */
-    void warn(List<Part> parts, Set<Resource> loaded, Findings findings) {
+    Set<BlockedRoute> blockedRoutes(List<Part> parts, Set<Resource> loaded, Findings findings) {
+        Set<BlockedRoute> blocked = new HashSet<>();
         List<Part.Child> subscriptions = Part.only(Part.Child.class, parts)
                 .filter(child -> Value.text(child.entry().at("Protocol")).equalsIgnoreCase("lambda"))
                 .toList();
@@ -69,11 +74,12 @@ final class InvokePermissions {
             if (!subscriptions.isEmpty() && application.templates().stream().noneMatch(it -> isOpaque(it, loaded))) {
                 readNames();
                 readPermissions(subscriptions);
-                subscriptions.forEach(subscription -> check(subscription, findings));
+                subscriptions.forEach(subscription -> check(subscription, blocked, findings));
             }
-        } catch (TemplateException budgetUsedUp) {
-            // Nothing that is created depends on this check, so the templates still load
+        } catch (TemplateException unreadable) {
+            // What cannot be read might grant the permission, and the templates load without it
         }
+        return blocked;
     }
 
     /** Whether a template may grant a permission in a way that cannot be read. */
@@ -143,17 +149,25 @@ final class InvokePermissions {
         return type.isEmpty() || List.of(types).contains(type);
     }
 
-    private static String address(Resource connector, Value end) {
+    private String address(Resource connector, Value end) {
         Value id = end.at("Id");
         return text(connector, () -> id == null ? end.at("Arn") : Value.of(id.location(), Map.of("Ref", id)));
     }
 
-    private static String property(Resource resource, String name) {
+    private String property(Resource resource, String name) {
         return text(resource, () -> resource.property(name));
     }
 
-    private static String text(Resource owner, Supplier<@Nullable Value> value) {
-        return attempt(() -> owner.exact().optionalText(value.get())).orElse(ANY);
+    /** A parameter's default may be a placeholder, so it counts only if it names a declared function or topic. */
+    private String text(Resource owner, Supplier<@Nullable Value> value) {
+        return attempt(() -> owner.resolver(Mode.NO_DEFAULTS).optionalText(value.get()))
+                .or(() -> attempt(() -> owner.exact().optionalText(value.get())).filter(this::namesDeclared))
+                .orElse(ANY);
+    }
+
+    private boolean namesDeclared(String nameOrArn) {
+        return declaredNames.contains(Functions.nameIn(nameOrArn))
+                || declaredNames.contains(StringUtils.substringAfterLast(nameOrArn, ':'));
     }
 
     private String functionName(Resource owner, String nameOrArn) {
@@ -165,7 +179,10 @@ final class InvokePermissions {
     }
 
     private String topicOf(Part.Child subscription) {
-        return certain(subscription.source(), subscription.key().name());
+        Resource source = subscription.source();
+        boolean isGuess = source.type().equals(Resource.SUBSCRIPTION)
+                && property(source, "TopicArn").equals(ANY);
+        return isGuess ? ANY : certain(source, subscription.key().name());
     }
 
     /** Returns {@link #ANY} if a name may mean something on AWS that has another name here. */
@@ -196,7 +213,7 @@ final class InvokePermissions {
         return topics != null && (topic.equals(ANY) || topics.contains(ANY) || topics.contains(topic));
     }
 
-    private void check(Part.Child subscription, Findings findings) {
+    private void check(Part.Child subscription, Set<BlockedRoute> blocked, Findings findings) {
         Translation translation = application.translation();
         String endpoint = translation.ofAddresses(endpoint(subscription));
         String name = Functions.nameIn(endpoint);
@@ -206,8 +223,10 @@ final class InvokePermissions {
                 && function.mustExist()
                 && Arn.parse(endpoint).filter(translation::isLocal).isPresent();
         if (isDeclared && !allows(name, topic) && !allows(ANY, topic)) {
+            Location at = subscription.entry().location();
+            blocked.add(new BlockedRoute(at, subscription.key().name(), Kind.FUNCTION, name));
             findings.warn(
-                    subscription.entry().location(),
+                    at,
                     "on AWS, the topic " + subscription.key().name() + " could not invoke the function " + name
                             + ", because no " + PERMISSION + " allows it. It needs one for lambda:InvokeFunction and"
                             + " sns.amazonaws.com, with the topic as its SourceArn");

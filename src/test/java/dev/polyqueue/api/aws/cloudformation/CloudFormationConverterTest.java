@@ -379,7 +379,9 @@ class CloudFormationConverterTest {
 
     private void assertWarnsOfThePermission(String template, boolean warns) {
         String conditions = "\nConditions: {Never: !Equals [a, b], Unknown: !Equals [!ImportValue a, b]}";
-        assertThat(load(template + conditions).warnings())
+        Converted converted = load(template + conditions);
+        assertThat(converted.blockedRoutes()).hasSize(warns ? 1 : 0);
+        assertThat(converted.warnings())
                 .filteredOn(line -> line.contains("AWS::Lambda::Permission"))
                 .hasSize(warns ? 1 : 0)
                 .allMatch(line -> line.startsWith("t.yaml:2:") && line.contains(NOT_ALLOWED));
@@ -421,6 +423,8 @@ class CloudFormationConverterTest {
             Type: AWS::Lambda::Permission, Properties: {'Fn::Transform': {Name: 'AWS::Include'}}       | false
             Type: AWS::Serverless::Function, Properties: {Events: {'Fn::Transform': {Name: M}}}        | false
             Type: AWS::SNS::Topic, Connectors: {'Fn::ForEach::All': []}                                | false
+            Type: AWS::SNS::Topic, Connectors: !If [Never, {}, {'Fn::ForEach::All': []}]               | false
+            Type: AWS::Serverless::Connector, Properties: !If [Unknown, {}, {}]                        | false
             Type: AWS::Serverless::Api, Properties: {DefinitionBody: {'Fn::Transform': {Name: M}}}     | true
             Type: AWS::Lambda::Permission, Condition: Unknown                                          | false
             Type: AWS::Lambda::Permission, Condition: Never                                            | true
@@ -456,6 +460,8 @@ class CloudFormationConverterTest {
             {Type: AWS::SNS::Topic, Arn: !Ref T}            | {Type: AWS::Lambda::Function, Arn: !Ref Live}    | false
             {Type: AWS::SNS::Topic, Arn: !ImportValue t}    | {Id: F}                                          | false
             {Id: T}                                         | !ImportValue unknown                             | false
+            {Id: T}                                         | !If [Never, {Id: OtherFunction}, {Id: F}]        | false
+            {Id: T}                                         | !If [Never, {Id: F}, {Id: OtherFunction}]        | true
             {Id: T}                                         | {Id: OtherFunction}                              | true
             {Id: T}                                         | {Type: AWS::SQS::Queue, Arn: !ImportValue q}     | true
             {Id: OtherTopic}                                | {Id: F}                                          | true
@@ -513,6 +519,23 @@ class CloudFormationConverterTest {
         assertThat(load(SUBSCRIBED.replace("news", name) + permission).warnings())
                 .hasSize(warns ? 1 : 0)
                 .allMatch(line -> line.contains("AWS::Lambda::Permission"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            !Ref T | !Ref P | !Ref T  | CHANGE_ME                                       | false
+            !Ref T | !Ref F | !Ref P  | arn:aws:sns:us-east-1:111122223333:example      | false
+            !Ref P | !Ref F | !Ref T  | arn:aws:sns:us-east-1:111122223333:example      | false
+            !Ref T | !Ref P | !Ref T  | OtherFunction                                   | true
+            !Ref T | !Ref F | !Ref P  | arn:aws:sns:us-east-1:111122223333:OtherTopic   | true
+            """)
+    void aDefaultThatNamesNothingInTheTemplateMayStandForAnything(
+            String topic, String function, String source, String fallback, boolean warns) {
+        assertWarnsOfThePermission(
+                SUBSCRIBED.replace("!Ref T", topic) + """
+                  Allow: {Type: AWS::Lambda::Permission, Properties: {FunctionName: %s, SourceArn: %s}}
+                Parameters: {P: {Type: String, Default: '%s'}}
+                """.formatted(function, source, fallback), warns);
     }
 
     @Test

@@ -5,12 +5,14 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.QueuePolicyMode.T
 
 import dev.polyqueue.api.aws.AwsKeys;
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.ManagedKey;
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.policy.Decision;
 import dev.polyqueue.api.aws.policy.Requester;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sns.TopicArn;
+import dev.polyqueue.api.aws.sns.subscription.attribute.EndpointBlocklist;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.engine.concurrent.LogRateLimiter;
@@ -36,11 +38,12 @@ class QueueAccess {
 
     private static final String PRINCIPAL = "sns.amazonaws.com";
 
-    private record Route(long subscriptionId, long queueId) {}
+    private record Mistake(long subscriptionId, long queueId, QueueAttribute attribute) {}
 
     private final KeyRing<?> keys;
     private final SnsSettings settings;
     private final boolean lenient;
+    private final EndpointBlocklist blocked;
     private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
@@ -48,15 +51,35 @@ class QueueAccess {
             @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys,
             SnsSettings settings,
             AwsSettings aws,
+            EndpointBlocklist blocked,
             AccountWarningLog warnings) {
         this.keys = keys;
         this.settings = settings;
         this.lenient = aws.lenient();
+        this.blocked = blocked;
         this.warnings = warnings;
     }
 
-    /** The reason why the queue's policy refuses the message; empty if it allows it, or if it is not enforced. */
+    /** The reason why the queue's policy or key refuses the message; empty if neither does, or is enforced. */
     Optional<String> refusal(Push push, Queue queue) {
+        return policyRefusal(push, queue).or(() -> keyRefusal(push, queue));
+    }
+
+    private Optional<String> keyRefusal(Push push, Queue queue) {
+        if (!ManagedKey.isNamedBy(queue.definition().attributes().get(QueueAttribute.KMS_MASTER_KEY_ID.wireName()))) {
+            return Optional.empty();
+        }
+        String reason = ManagedKey.refusal(queue.key().name());
+        if (blocked.contains(push.subscription(), QueueArn.of(queue.key()).toString())) {
+            return Optional.of(reason);
+        }
+        if (needsWarning(push, queue, QueueAttribute.KMS_MASTER_KEY_ID)) {
+            warn(push.topic(), reason);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> policyRefusal(Push push, Queue queue) {
         Topic topic = push.topic();
         Decision decision = decide(topic, queue);
         if (decision == Decision.ALLOW) {
@@ -65,9 +88,11 @@ class QueueAccess {
         if (isRefused(decision, push.subscription().definition(), queue.key())) {
             return Optional.of(reason(decision, topic, queue));
         }
-        if (!keys.areRequired()
-                && logLimiter.tryAcquire(new Route(push.subscription().id(), queue.id()))) {
-            warn(topic, reason(decision, topic, queue));
+        if (needsWarning(push, queue, QueueAttribute.POLICY)) {
+            warn(
+                    topic,
+                    reason(decision, topic, queue)
+                            + ". Polyqueue delivers them unless polyqueue.sns.enforce-queue-policies is set");
         }
         return Optional.empty();
     }
@@ -82,10 +107,14 @@ class QueueAccess {
                 : !lenient && ENFORCED.appliesTo(subscription, queue);
     }
 
+    private boolean needsWarning(Push push, Queue queue, QueueAttribute cause) {
+        return !keys.areRequired()
+                && logLimiter.tryAcquire(new Mistake(push.subscription().id(), queue.id(), cause));
+    }
+
     private void warn(Topic topic, String reason) {
         String warning =
-                "AWS would not deliver messages from topic " + topic.key().name() + ": " + reason
-                        + ". Polyqueue delivers them unless polyqueue.sns.enforce-queue-policies is set";
+                "AWS would not deliver messages from topic " + topic.key().name() + ": " + reason;
         log.warn(warning);
         warnings.add(topic.account(), warning);
     }

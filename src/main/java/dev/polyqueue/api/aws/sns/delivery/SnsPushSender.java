@@ -211,6 +211,10 @@ class SnsPushSender implements PushSender {
     }
 
     private CompletableFuture<AttemptResult> invoke(Push push) {
+        Optional<String> refusal = functions.refusal(push.topic(), push.subscription());
+        if (refusal.isPresent()) { // SNS does not retry after a client error
+            return CompletableFuture.completedFuture(AttemptResult.failedPermanently(refusal.get()));
+        }
         Endpoint endpoint =
                 functions.endpointOf(push.topic(), push.subscription()).orElse(null);
         if (endpoint == null && functions.isDeclared(push.topic(), push.subscription())) {

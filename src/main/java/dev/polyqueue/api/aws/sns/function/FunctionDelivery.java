@@ -7,6 +7,7 @@ import dev.polyqueue.api.aws.lambda.invoke.FunctionUsage;
 import dev.polyqueue.api.aws.lambda.invoke.InvocationPermit;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.api.aws.sns.subscription.attribute.EndpointBlocklist;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.function.FunctionKey;
@@ -37,15 +38,34 @@ public class FunctionDelivery {
     private final Invoker invoker;
     private final SigningKeyService keys;
     private final FunctionUsage usage;
+    private final EndpointBlocklist blocked;
 
     /** The requests for a permit that have not been granted yet, with their accounts. */
     private final Map<CompletableFuture<InvocationPermit>, String> waiting = new ConcurrentHashMap<>();
 
-    FunctionDelivery(EndpointResolver endpoints, Invoker invoker, SigningKeyService keys, FunctionUsage usage) {
+    FunctionDelivery(
+            EndpointResolver endpoints,
+            Invoker invoker,
+            SigningKeyService keys,
+            FunctionUsage usage,
+            EndpointBlocklist blocked) {
         this.endpoints = endpoints;
         this.invoker = invoker;
         this.keys = keys;
         this.usage = usage;
+        this.blocked = blocked;
+    }
+
+    /** Why a template's function refuses its topic, without a full stop; empty if it may be invoked. */
+    public Optional<String> refusal(Topic topic, Subscription subscription) {
+        return blocked.contains(subscription, subscription.endpoint().address())
+                ? functionOf(subscription)
+                        .map(arn -> "The function " + arn.name() + " does not allow the topic "
+                                + topic.key().name()
+                                + " to invoke it. Add an AWS::Lambda::Permission for lambda:InvokeFunction and"
+                                + " sns.amazonaws.com, with the topic as its SourceArn, or load the template that has"
+                                + " it")
+                : Optional.empty();
     }
 
     /** The endpoint of the function that the ARN names, in the topic's account and region; empty if it has none. */
@@ -56,7 +76,8 @@ public class FunctionDelivery {
     /** Whether the subscription is for a function that has no endpoint yet. Answers from memory. */
     public boolean awaitsEndpoint(Topic topic, Subscription subscription) {
         return SubscriptionAttributes.of(subscription).protocol() == SubscriptionProtocol.LAMBDA
-                && endpointOf(topic, subscription).isEmpty();
+                && endpointOf(topic, subscription).isEmpty()
+                && refusal(topic, subscription).isEmpty();
     }
 
     /** Whether an attempt has failed for that reason. The function may have got an endpoint since. */

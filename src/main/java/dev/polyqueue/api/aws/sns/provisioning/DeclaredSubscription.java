@@ -9,8 +9,10 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
+import dev.polyqueue.api.aws.sns.subscription.attribute.EndpointBlocklist;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
+import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription;
@@ -18,19 +20,24 @@ import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.provisioning.ApiSection.OwnQueues;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.SubscriptionReconciler;
+import dev.polyqueue.provisioning.TemplateConverter.BlockedRoute;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * as confirmed, because the server applies its files before it can answer a confirmation request.
  *
  * @param functionLocation the location of the key {@code function}; null if the declaration has none
+ * @param blocked the ARNs of its {@link EndpointBlocklist}
  * @param oneRegion as in {@link SubscriptionRules}
  */
 record DeclaredSubscription(
@@ -48,6 +56,7 @@ record DeclaredSubscription(
         String endpoint,
         Map<String, String> attributes,
         DeclaredQueueAccess access,
+        List<String> blocked,
         boolean oneRegion)
         implements SubscriptionReconciler.Subscriber {
 
@@ -60,6 +69,9 @@ record DeclaredSubscription(
 
     /** The key of {@link #access} among the declared values. */
     private static final String ACCESS = "whether its queues need a policy";
+
+    /** The key of {@link #blocked} among the declared values. */
+    private static final String BLOCKED = "whether AWS would deliver its messages";
 
     /** A digest, because an endpoint may contain a password. */
     private static String name(String protocol, String endpoint) {
@@ -98,12 +110,37 @@ record DeclaredSubscription(
         Map<String, Object> values = new HashMap<>();
         attributes.forEach((name, text) -> values.put(name, DeclaredPolicies.parseIfPolicy(name, text)));
         values.put(ACCESS, access.names());
+        if (!blocked.isEmpty()) {
+            values.put(BLOCKED, blocked);
+        }
         return values;
     }
 
     DeclaredSubscription withAccess(DeclaredQueueAccess changed) {
         return new DeclaredSubscription(
-                location, functionLocation, topic, protocol, endpoint, attributes, changed, oneRegion);
+                location, functionLocation, topic, protocol, endpoint, attributes, changed, blocked, oneRegion);
+    }
+
+    /** The same subscription, with what all the files together say about its queues and its function. */
+    DeclaredSubscription decidedBy(OwnQueues own) {
+        BiPredicate<Kind, String> isBlocked =
+                (kind, name) -> own.blockedRoutes().contains(new BlockedRoute(location, topic.name(), kind, name));
+        Stream<String> queues = access.queues().stream()
+                .filter(queue -> own.isDeclared().test(queue) && isBlocked.test(Kind.QUEUE, queue.name()))
+                .map(queue -> QueueArn.of(queue).toString());
+        Stream<String> function = FunctionArn.parse(endpoint).stream()
+                .filter(arn -> isBlocked.test(Kind.FUNCTION, arn.name()))
+                .map(_ -> endpoint);
+        return new DeclaredSubscription(
+                location,
+                functionLocation,
+                topic,
+                protocol,
+                endpoint,
+                attributes,
+                access.decidedBy(own, location),
+                Stream.concat(queues, function).toList(),
+                oneRegion);
     }
 
     /**
@@ -116,8 +153,8 @@ record DeclaredSubscription(
         Arn root = new Arn(Arn.partitionOf(topic.region()), "iam", "", topic.account(), "root");
         Subscription.Draft draft =
                 rules(definition).draft(protocol, endpoint, attributes, topic.account(), root.toString());
-        return new Subscription.Draft(
-                draft.name(), draft.endpoint(), draft.format(), access.applyTo(draft.definition()));
+        Subscription.Definition decided = EndpointBlocklist.assign(access.applyTo(draft.definition()), blocked);
+        return new Subscription.Draft(draft.name(), draft.endpoint(), draft.format(), decided);
     }
 
     /**
@@ -160,7 +197,7 @@ record DeclaredSubscription(
         Map<String, String> selected = edits.select(attributes, DEFAULTS::get);
         Subscription.Definition changed =
                 rules(definition).change(existing.endpoint(), existing.definition(), selected);
-        return setsAccess(existing, edits) ? access.applyTo(changed) : changed;
+        return EndpointBlocklist.assign(setsAccess(existing, edits) ? access.applyTo(changed) : changed, blocked);
     }
 
     /** No API sets the access, so a subscription without it has no choice of an operator to keep. */
@@ -185,6 +222,9 @@ record DeclaredSubscription(
         if (setsAccess(existing, edits)
                 && !access.applyTo(existing.definition()).equals(existing.definition())) {
             differences.add(Difference.in(ACCESS));
+        }
+        if (!EndpointBlocklist.assign(existing.definition(), blocked).equals(existing.definition())) {
+            differences.add(Difference.in(BLOCKED));
         }
         return differences;
     }

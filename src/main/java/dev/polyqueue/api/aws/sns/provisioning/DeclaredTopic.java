@@ -88,9 +88,8 @@ record DeclaredTopic(
     }
 
     DeclaredTopic withOwnQueues(OwnQueues queues) {
-        List<DeclaredSubscription> all = subscriptions.stream()
-                .map(each -> each.withAccess(each.access().decidedBy(queues, each.location())))
-                .toList();
+        List<DeclaredSubscription> all =
+                subscriptions.stream().map(each -> each.decidedBy(queues)).toList();
         return new DeclaredTopic(location, policyLocation, key, attributes, tags, all);
     }
 

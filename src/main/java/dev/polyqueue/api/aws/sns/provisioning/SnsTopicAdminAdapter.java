@@ -40,6 +40,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -129,9 +130,13 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
             return "Pending confirmation. Messages published in the meantime are never delivered to it.";
         }
         if (attributes.protocol() == SubscriptionProtocol.LAMBDA) {
-            return functions.endpointOf(topic, subscription).isPresent()
-                    ? null
-                    : FunctionDelivery.whyNoEndpoint(subscription) + ".";
+            return functions
+                    .refusal(topic, subscription)
+                    .or(() -> functions.awaitsEndpoint(topic, subscription)
+                            ? Optional.of(FunctionDelivery.whyNoEndpoint(subscription))
+                            : Optional.empty())
+                    .map(reason -> reason + ".")
+                    .orElse(null);
         }
         return attributes.protocol().isQueueOrHttp()
                 ? null

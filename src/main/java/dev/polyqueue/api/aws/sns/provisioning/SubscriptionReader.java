@@ -167,6 +167,7 @@ final class SubscriptionReader {
                 endpoint,
                 attributes,
                 DeclaredQueueAccess.NO_QUEUES,
+                List.of(),
                 rules.oneRegion());
     }
 
