@@ -99,9 +99,24 @@ public class FunctionService {
     /** The mappings of an account in a region, sorted by the text of their IDs. */
     @Transactional(readOnly = true)
     public List<EventSourceMapping> listMappings(String account, String region) {
-        return mappings.findByAccountAndRegionOrderById(account, region).stream()
-                .map(MappingEntity::toMapping)
-                .toList();
+        return toMappings(mappings.findByAccountAndRegionOrderById(account, region));
+    }
+
+    /** A function's mappings, in any order. */
+    @Transactional(readOnly = true)
+    public List<EventSourceMapping> listMappings(FunctionKey function) {
+        return toMappings(
+                mappings.findByAccountAndRegionAndFunctionName(function.account(), function.region(), function.name()));
+    }
+
+    /** A queue's mappings, in any order. */
+    @Transactional(readOnly = true)
+    public List<EventSourceMapping> listMappings(QueueKey queue) {
+        return toMappings(mappings.findByAccountAndRegionAndQueueName(queue.account(), queue.region(), queue.name()));
+    }
+
+    private static List<EventSourceMapping> toMappings(List<MappingEntity> entities) {
+        return entities.stream().map(MappingEntity::toMapping).toList();
     }
 
     /** The number of an account's mappings in all regions. */

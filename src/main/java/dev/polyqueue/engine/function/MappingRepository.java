@@ -24,4 +24,8 @@ interface MappingRepository extends JpaRepository<MappingEntity, UUID> {
     long countByAccount(String account);
 
     List<MappingEntity> findByAccountAndRegionOrderById(String account, String region);
+
+    List<MappingEntity> findByAccountAndRegionAndFunctionName(String account, String region, String functionName);
+
+    List<MappingEntity> findByAccountAndRegionAndQueueName(String account, String region, String queueName);
 }

@@ -10,7 +10,6 @@ import dev.polyqueue.api.aws.lambda.Page;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
 import dev.polyqueue.engine.function.EventSourceMapping;
-import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.List;
 import java.util.Map;
@@ -66,27 +65,18 @@ class LambdaMappingService {
         return EventSourceMappingConfiguration.of(mappings.delete(mapping(uuid, caller)), "Deleting");
     }
 
-    /** Tools ask for the mappings of any source, such as a stream, so a source that can have none is no error. */
     ListEventSourceMappingsResult list(
             @Nullable String sourceArn,
             @Nullable String functionName,
             @Nullable String marker,
             @Nullable Integer maxItems,
             AwsCaller caller) {
-        QueueKey source = sourceArn == null
-                ? null
-                : mappings.findSource(caller.account(), caller.region(), sourceArn)
-                        .orElse(null);
-        FunctionKey function = functionName == null
-                ? null
-                : mappings.function(caller.account(), caller.region(), functionName)
-                        .key();
         Page<EventSourceMapping> page = mappings.list(
                 caller.account(),
                 caller.region(),
-                mapping -> (sourceArn == null || mapping.queue().equals(source))
-                        && (function == null || mapping.function().equals(function))
-                        && access.maySee(caller, mapping),
+                sourceArn,
+                functionName,
+                mapping -> access.maySee(caller, mapping),
                 marker,
                 maxItems);
         return new ListEventSourceMappingsResult(

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -85,7 +86,7 @@ public class MappingService {
     }
 
     /** Like {@link #source}, but empty if the ARN cannot be that of a queue of the caller. */
-    public Optional<QueueKey> findSource(String account, String region, String arn) {
+    private Optional<QueueKey> findSource(String account, String region, String arn) {
         return QueueArn.parse(arn)
                 .filter(queue -> queue.service().equals("sqs")
                         && queue.account().equals(account)
@@ -255,21 +256,39 @@ public class MappingService {
     /**
      * Lists the mappings of an account in a region, in a stable order.
      *
-     * @param wanted selects those of a queue or function, and those that the caller may see
+     * @param sourceArn null for all queues. A source that can have no mappings, such as a stream, is no error
+     * @param functionName null for all functions
      */
     public Page<EventSourceMapping> list(
             String account,
             String region,
-            Predicate<EventSourceMapping> wanted,
+            @Nullable String sourceArn,
+            @Nullable String functionName,
+            Predicate<EventSourceMapping> isVisible,
             @Nullable String marker,
             @Nullable Integer maxItems) {
         return Page.of(
-                functions.listMappings(account, region).stream().filter(wanted),
+                find(account, region, sourceArn, functionName).stream().filter(isVisible),
                 mapping -> mapping.id().toString(),
                 "mappings " + account + " " + region,
                 PAGE_SIZE,
                 marker,
                 maxItems);
+    }
+
+    private List<EventSourceMapping> find(
+            String account, String region, @Nullable String sourceArn, @Nullable String functionName) {
+        FunctionKey function = functionName == null
+                ? null
+                : function(account, region, functionName).key();
+        if (sourceArn == null) {
+            return function == null ? functions.listMappings(account, region) : functions.listMappings(function);
+        }
+        return findSource(account, region, sourceArn)
+                .map(queue -> function == null
+                        ? functions.listMappings(queue)
+                        : functions.findMapping(queue, function.name()).stream().toList())
+                .orElse(List.of());
     }
 
     private EventSourceMapping change(EventSourceMapping mapping, UnaryOperator<MappingDefinition> change) {
