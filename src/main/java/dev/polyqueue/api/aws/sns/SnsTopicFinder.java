@@ -109,7 +109,7 @@ public class SnsTopicFinder {
     }
 
     /** Whether the key is visible ASCII, as every topic's is. The database would reject some other characters. */
-    private static boolean canExist(TopicKey key) {
+    public static boolean canExist(TopicKey key) {
         return QueueNames.isVisibleAscii(key.name())
                 && QueueNames.isVisibleAscii(key.account())
                 && QueueNames.isVisibleAscii(key.region());

@@ -43,7 +43,12 @@ class SnsSubscriptionFinder {
      * @throws dev.polyqueue.api.aws.error.AwsException if it is in another region than the request
      */
     Optional<TopicHeader> topicOf(SubscriptionArn arn, AwsCaller caller) {
-        return topics.current(topics.keyOf(arn.topic().toString(), "SubscriptionArn", caller));
+        return topics.current(keyOf(arn, caller));
+    }
+
+    /** The key of the topic that {@link #topicOf} reads. */
+    TopicKey keyOf(SubscriptionArn arn, AwsCaller caller) {
+        return topics.keyOf(arn.topic().toString(), "SubscriptionArn", caller);
     }
 
     /** Reads a subscription; empty if there is none, or if it has expired or was unsubscribed. */

@@ -102,7 +102,7 @@ class SnsSubscriptionService {
         access.checkQueue(caller, topic.key(), wanted.definition().deadLetterQueue());
         FunctionArn.parse(wanted.endpoint().address())
                 .ifPresent(function -> access.checkFunction(caller, topic.key(), function.name()));
-        Subscription subscription = findEqual(topic, wanted, request, caller)
+        Subscription subscription = ifEqual(topics.findSubscriptionLike(topic, wanted), topic, wanted, request, caller)
                 .filter(existing -> statusOf(existing) == CONFIRMED)
                 .orElseGet(() -> add(topic.key(), wanted, request, caller));
         return new SubscribeResult(
@@ -155,15 +155,19 @@ class SnsSubscriptionService {
     private Subscription add(LockedTopic locked, SubscribeRequest request, AwsCaller caller) {
         TopicHeader topic = locked.header();
         Draft wanted = draft(topic, request, caller); // again, because the topic may have changed
-        Subscription existing = findEqual(topic, wanted, request, caller).orElse(null);
+        Optional<Subscription> stored = locked.subscriptionLike(wanted);
+        Subscription existing = ifEqual(stored, topic, wanted, request, caller).orElse(null);
         if (existing == null) {
-            locked.subscriptionLike(wanted).ifPresent(locked::unsubscribe); // an obsolete one
+            stored.ifPresent(locked::unsubscribe); // an obsolete one
         } else if (statusOf(existing) == CONFIRMED) {
             return existing;
         }
         Subscription subscription = existing == null ? locked.subscribe(wanted) : existing;
-        return needsConfirmation(wanted, caller)
-                ? awaitConfirmation(locked, subscription, PENDING, caller)
+        if (needsConfirmation(wanted, caller)) {
+            return awaitConfirmation(locked, subscription, PENDING, caller);
+        }
+        return existing == null // a draft is confirmed already
+                ? subscription
                 : locked.changeState(subscription, SubscriptionRules.confirmed(subscription, true, true));
     }
 
@@ -185,10 +189,13 @@ class SnsSubscriptionService {
      * @throws dev.polyqueue.api.aws.error.AwsException if the endpoint has a subscription with other attributes or
      *     another owner
      */
-    private Optional<Subscription> findEqual(
-            TopicHeader topic, Draft wanted, SubscribeRequest request, AwsCaller caller) {
-        Optional<Subscription> existing = topics.findSubscriptionLike(topic, wanted)
-                .filter(subscription -> finder.exists(topic.key(), subscription))
+    private Optional<Subscription> ifEqual(
+            Optional<Subscription> stored,
+            TopicHeader topic,
+            Draft wanted,
+            SubscribeRequest request,
+            AwsCaller caller) {
+        Optional<Subscription> existing = stored.filter(subscription -> finder.exists(topic.key(), subscription))
                 .filter(subscription -> !isReplaceableBy(caller, topic, subscription));
         if (caller.signer() != null && existing.isPresent() && !mayDelete(caller, topic, existing.get())) {
             throw SnsError.SUBSCRIPTION_EXISTS.exception(); // its ARN would let the caller unsubscribe it
@@ -267,7 +274,15 @@ class SnsSubscriptionService {
 
     void unsubscribe(UnsubscribeRequest request, AwsCaller caller) {
         SubscriptionArn arn = finder.parse(request.subscriptionArn(), caller);
-        finder.topicOf(arn, caller).ifPresent(topic -> {
+        TopicKey key = finder.keyOf(arn, caller);
+        if (mayDeleteAny(caller, key) && SnsTopicFinder.canExist(key)) { // others are checked before they get the lock
+            topics.edit(key, locked -> {
+                access.checkName(caller, key);
+                return unsubscribe(locked, arn, caller);
+            });
+            return;
+        }
+        topicFinder.current(key).ifPresent(topic -> {
             access.checkName(caller, topic.key());
             topics.findSubscription(topic, arn.id()).ifPresent(subscription -> {
                 if (!mayDelete(caller, topic, subscription)) {
@@ -309,10 +324,12 @@ class SnsSubscriptionService {
      * keys, every signed request may.
      */
     private static boolean mayDelete(AwsCaller caller, TopicHeader topic, Subscription subscription) {
-        return caller.isSigned()
-                && (caller.signer() == null
-                        || caller.account().equals(topic.account())
-                        || SnsSubscriptionFinder.isSubscriber(caller, subscription));
+        return mayDeleteAny(caller, topic.key())
+                || caller.isSigned() && SnsSubscriptionFinder.isSubscriber(caller, subscription);
+    }
+
+    private static boolean mayDeleteAny(AwsCaller caller, TopicKey topic) {
+        return caller.isSigned() && (caller.signer() == null || caller.account().equals(topic.account()));
     }
 
     void setAttribute(SetSubscriptionAttributesRequest request, AwsCaller caller) {
