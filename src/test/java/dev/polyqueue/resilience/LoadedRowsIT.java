@@ -10,6 +10,8 @@ import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.Functions;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
@@ -126,6 +128,28 @@ class LoadedRowsIT {
         }
     }
 
+    @Test
+    void aListingOfMappingsReadsOnlyThoseOfItsFunctionOrQueue() {
+        ok(calls.sqs("CreateQueue&QueueName=mapped"));
+        List<String> all = IntStream.range(0, NEIGHBORS)
+                .mapToObj(i -> createMapping("listed" + i))
+                .toList();
+        String bySource = MAPPINGS + "?EventSourceArn=arn:aws:sqs:us-east-1:000000000000:";
+
+        try {
+            assertThat(loads("Mapping", () -> {
+                        assertThat(ok(calls.request(MAPPINGS + "?FunctionName=listed1")))
+                                .contains(all.get(1));
+                        assertThat(ok(calls.request(bySource + "mapped&FunctionName=listed2")))
+                                .contains(all.get(2));
+                        assertThat(ok(calls.request(bySource + "other"))).doesNotContain("UUID");
+                    }))
+                    .isEqualTo(2);
+        } finally {
+            all.forEach(id -> Http.send(calls.request(MAPPINGS + "/" + id).DELETE()));
+        }
+    }
+
     /** Otherwise its first messages would go to the default endpoint. */
     @Test
     void aNewMappingSeesTheFunctionThatAnotherServerHasJustDeclared() {
@@ -220,6 +244,31 @@ class LoadedRowsIT {
         } finally {
             ok(calls.request("/_polyqueue/accounts/" + account).DELETE());
         }
+    }
+
+    @Test
+    void aResetReadsOnlyTheQueuesThatHaveChangedAndCachesThemAsTheyAreStored() {
+        IntStream.range(0, NEIGHBORS).forEach(i -> ok(calls.sqs("CreateQueue&QueueName=reset" + i)));
+        createOciQueue("reset", "grouped");
+        HttpRequest.Builder reset = calls.post("/_polyqueue/reset", "");
+        QueueService queues = server.bean(QueueService.class);
+        server.withoutJobs(() -> ok(reset)); // what is read during a refresh is not cached
+
+        assertThat(loads("Queue", () -> ok(reset))).isZero();
+
+        server.withoutJobs(() -> {
+            server.database().jdbc().update("""
+                    UPDATE queue SET version = version + 1, paused_until = 1 WHERE name = 'reset2'""");
+            assertThat(queues.outlines(null)).anyMatch(queue -> !queue.pauses().isEmpty());
+            server.database().jdbc().update("""
+                    UPDATE queue SET version = version + 1, visibility_timeout_ms = 7000 WHERE name = 'reset1'""");
+            ok(reset);
+            assertThat(queues.outlines(null))
+                    .hasSizeGreaterThan(NEIGHBORS)
+                    .allSatisfy(
+                            outline -> assertThat(server.bean(QueueCache.class).cached(outline.key()))
+                                    .isEqualTo(server.bean(QueueLoader.class).find(outline.key())));
+        });
     }
 
     @Test

@@ -146,6 +146,23 @@ public class QueueCache {
         TransactionRunner.afterCommit(() -> countChange(queue.key().provider()));
     }
 
+    /** After the commit, evicts the queues, but updates the copies of those that were only purged. */
+    void replaceAll(List<Queue> before, Map<Long, PurgedQueue> purged) {
+        List<QueueKey> keys = before.stream().map(Queue::key).toList();
+        cache.replaceAll(keys, () -> {
+            Map<QueueKey, Queue> updated = new HashMap<>();
+            for (Queue queue : before) {
+                PurgedQueue change = purged.get(queue.id());
+                if (change != null) {
+                    cachedVersion(queue.key(), queue.id(), change.previousVersion())
+                            .ifPresent(previous -> updated.put(queue.key(), change.applyTo(previous)));
+                }
+            }
+            return updated;
+        });
+        TransactionRunner.afterCommit(() -> keys.forEach(key -> countChange(key.provider())));
+    }
+
     void forget(QueueKey key) {
         cache.evict(key);
         countChange(key.provider());

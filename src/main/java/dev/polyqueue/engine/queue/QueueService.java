@@ -309,7 +309,6 @@ public class QueueService {
      */
     public void replaced(String account, List<Queue> before) {
         Map<Long, Queue> remaining = before.stream().collect(Collectors.toMap(Queue::id, queue -> queue));
-        before.forEach(queue -> cache.forget(queue.key()));
         wakeupNotifier.notifyQueuesChanged();
         // Whole queues, because waiting receivers keep them
         cache.forEach(account, now -> {
@@ -319,6 +318,16 @@ public class QueueService {
             }
         });
         remaining.values().forEach(queue -> listeners.forEach(listener -> listener.deleted(queue)));
+    }
+
+    /**
+     * Makes the cache follow the current transaction, which has deleted or purged queues with SQL. Call
+     * {@link #replaced} after the commit.
+     *
+     * @param purged by queue ID
+     */
+    public void replacing(List<Queue> before, Map<Long, PurgedQueue> purged) {
+        cache.replaceAll(before, purged);
     }
 
     /**

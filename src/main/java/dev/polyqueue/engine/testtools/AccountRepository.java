@@ -1,14 +1,20 @@
 package dev.polyqueue.engine.testtools;
 
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static java.util.Objects.requireNonNull;
 
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
+import dev.polyqueue.engine.queue.PurgedQueue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -33,7 +39,8 @@ class AccountRepository {
     private static final String DELETE_MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
 
     /** Locks the account's queues in ID order, like all other transactions, to avoid deadlocks. */
-    private static final String LOCK_QUEUES = "SELECT id FROM queue WHERE account = :account ORDER BY id FOR UPDATE";
+    private static final String LOCK_QUEUES =
+            "SELECT id, version FROM queue WHERE account = :account ORDER BY id FOR UPDATE";
 
     /**
      * Deletes the account's consumer groups and topics, but not its queues. The messages are not deleted here: their
@@ -61,7 +68,12 @@ class AccountRepository {
 
     private static final String RAISE_VERSIONS = """
             UPDATE queue SET version = greatest(version + 1, :since), paused_until = 0
-            WHERE account = :account RETURNING id
+            WHERE account = :account RETURNING id, version
+            """;
+
+    private static final String GROUP_IDS = """
+            SELECT consumer_group.queue_id, consumer_group.name, consumer_group.consumer_group_id
+            FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account
             """;
 
     private static final String DELETE_BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
@@ -133,19 +145,34 @@ class AccountRepository {
 
     /**
      * Deletes all messages, deduplication IDs, pushes, tasks and pauses of an account, and the functions that tests
-     * have attached.
+     * have attached. Returns what has changed in its queues, by ID.
      */
-    void purge(String account) {
+    Map<Long, PurgedQueue> purge(String account) {
         long since = clocks.service().now();
         jdbc.sql(DELETE_MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
         jdbc.sql(DELETE_BULK_TASKS).param("account", account).update();
-        jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
+        Map<Long, Long> locked = versions(jdbc.sql(LOCK_QUEUES).param("account", account));
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
-        Set<Long> queueIds =
-                ids(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
+        Map<Long, Long> raised =
+                versions(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
         discardPushes(account);
         deleteFunctions(account, true);
-        active.activateAll(queueIds);
+        active.activateAll(raised.keySet());
+        Map<Long, Map<String, Integer>> groupIds = new HashMap<>();
+        jdbc.sql(GROUP_IDS).param("account", account).query((RowCallbackHandler)
+                row -> groupIds.computeIfAbsent(row.getLong("queue_id"), _ -> new HashMap<>())
+                        .put(row.getString("name"), row.getInt("consumer_group_id")));
+        Map<Long, PurgedQueue> purged = new HashMap<>();
+        locked.forEach((id, previous) -> purged.put(
+                id, new PurgedQueue(previous, requireNonNull(raised.get(id)), requireNonNull(groupIds.get(id)))));
+        return purged;
+    }
+
+    /** Runs a statement that returns queues' IDs and versions, and sorts them like {@link #ids}. */
+    private static Map<Long, Long> versions(StatementSpec queues) {
+        Map<Long, Long> versions = new TreeMap<>();
+        queues.query((RowCallbackHandler) row -> versions.put(row.getLong("id"), row.getLong("version")));
+        return versions;
     }
 
     private void deleteFunctions(String account, boolean attached) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.queue.PurgedQueue;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.TopicCache;
@@ -7,7 +8,9 @@ import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
@@ -54,7 +57,10 @@ public class AccountService {
 
     /** Deletes all queues, topics, functions, mappings and tasks of an account. */
     public void delete(String account) {
-        replace(account, () -> repository.delete(account));
+        replace(account, () -> {
+            repository.delete(account);
+            return Map.of();
+        });
     }
 
     /**
@@ -63,8 +69,9 @@ public class AccountService {
      */
     public void purge(String account) {
         replace(account, () -> {
-            repository.purge(account);
+            Map<Long, PurgedQueue> purged = repository.purge(account);
             deletions.forEach(records -> records.forget(account));
+            return purged;
         });
     }
 
@@ -75,10 +82,10 @@ public class AccountService {
     }
 
     /** Commits a change, and then updates the caches and listeners, which needs transactions of its own. */
-    private void replace(String account, Runnable change) {
+    private void replace(String account, Supplier<Map<Long, PurgedQueue>> change) {
         List<Queue> before = transactions.call(() -> {
             List<Queue> outlines = queues.outlines(account);
-            change.run();
+            queues.replacing(outlines, change.get());
             changes.raise();
             return outlines;
         });

@@ -57,10 +57,16 @@ public final class DefinitionCache<K, V> {
 
     /** Evicts a key after the commit, and caches the value that the transaction has written, as if it had read it. */
     public void replace(K key, V written) {
+        replaceAll(List.of(key), () -> Map.of(key, written));
+    }
+
+    /** Like {@link #replace}, for several keys. Those for which nothing was written are only evicted. */
+    public void replaceAll(List<K> keys, Supplier<Map<K, V>> writer) {
         long before = evictions.get();
+        Map<K, V> written = writer.get();
         TransactionRunner.afterCommit(() -> {
-            evict(key);
-            store(key, written, before + 1); // only its own eviction may have happened
+            keys.forEach(this::evict);
+            written.forEach((key, value) -> store(key, value, before + keys.size())); // only its own evictions
         });
     }
 
