@@ -54,6 +54,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -392,14 +394,20 @@ final class ExtensionSamples {
         }
     }
 
+    /** Comes before Polyqueue's extension, and so runs before the next test's keys are set. */
+    static class BeforeTheNextAccount implements TestInstancePreConstructCallback {
+
+        @Override
+        public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
+            OneAfterAnother.nothingIsLeft();
+        }
+    }
+
+    @ExtendWith(BeforeTheNextAccount.class)
     @PolyqueueTest(queues = QUEUES)
     static class OneAfterAnother {
 
         static final Set<Polyqueue> EARLIER = ConcurrentHashMap.newKeySet();
-
-        OneAfterAnother() {
-            nothingIsLeft();
-        }
 
         @AfterAll
         static void nothingIsLeft() {
@@ -410,6 +418,7 @@ final class ExtensionSamples {
         @RepeatedTest(3)
         void hasItsQueues(Polyqueue polyqueue) {
             assertThat(polyqueue.queueUrl("orders")).contains(polyqueue.account());
+            polyqueue.trigger("orders", handler((event, context) -> "done"));
             EARLIER.add(polyqueue);
         }
     }

@@ -94,7 +94,7 @@ class JUnitExtensionIT {
     }
 
     @Test
-    void anAccountIsGoneBeforeTheNextTestOrAnAfterAllMethodBegins() {
+    void anAccountWithTriggersIsGoneBeforeTheNextTestsKeysAreSet() {
         assertPassed("OneAfterAnother", 3);
     }
 

@@ -2,7 +2,6 @@ package dev.polyqueue.junit;
 
 import java.net.URI;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -18,7 +17,6 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
     private final @Nullable Map<String, String> frameworkProperties;
 
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile Executor deleter = Runnable::run;
 
     private ManagedAccount(Polyqueue polyqueue, boolean borrowed, @Nullable Map<String, String> frameworkProperties) {
         this.polyqueue = polyqueue;
@@ -65,11 +63,6 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
         return closed.get();
     }
 
-    /** Lets {@link #close} return before the server has deleted the account. */
-    void deleteWith(AccountDeletions deletions) {
-        deleter = deletions::start;
-    }
-
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
@@ -80,10 +73,6 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
             return;
         }
         SdkSystemProperties.release(polyqueue);
-        deleter.execute(this::delete);
-    }
-
-    private void delete() {
         try {
             polyqueue.deleteAccount();
         } finally {

@@ -4,7 +4,6 @@ import dev.polyqueue.junit.PolyqueueTest.Account;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -69,8 +68,6 @@ final class PolyqueueExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        awaitDeletions(context); // those of an enclosing class
-        store(context).put(AccountDeletions.class, new AccountDeletions());
         AccountScope scope = scope(context);
         if (annotation(context).account() == Account.PER_TEST && scope != AccountScope.TEST) {
             throw new ExtensionConfigurationException("account = PER_TEST is not supported with Spring, Quarkus,"
@@ -147,7 +144,6 @@ final class PolyqueueExtension
     public void interceptAfterAllMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        awaitDeletions(context);
         ManagedAccount account = store(context).get(context.getUniqueId(), ManagedAccount.class);
         if (account == null) {
             invocation.proceed();
@@ -230,21 +226,8 @@ final class PolyqueueExtension
                     .orElseGet(() -> ManagedAccount.open(
                             annotation(owner), owner.getRequiredTestClass(), Framework.of(classes(owner))));
             store(owner).put(owner.getUniqueId(), account);
-            if (classOwner == null) {
-                deletions(context).ifPresent(account::deleteWith);
-                awaitDeletions(context);
-            }
         }
         return new Use(account, classOwner != null);
-    }
-
-    /** Makes sure that nothing of an earlier test, such as a push, reaches the code that runs next. */
-    private static void awaitDeletions(ExtensionContext context) {
-        deletions(context).ifPresent(AccountDeletions::await);
-    }
-
-    private static Optional<AccountDeletions> deletions(ExtensionContext context) {
-        return Optional.ofNullable(store(context).get(AccountDeletions.class, AccountDeletions.class));
     }
 
     /**
