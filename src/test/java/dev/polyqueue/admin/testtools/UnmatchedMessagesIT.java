@@ -204,9 +204,18 @@ class UnmatchedMessagesIT {
 
         putBill("Amount", "5000");
         assertThat(tools.get(none + "&body=other").status()).isEqualTo(200);
-        assertThat(tools.get(none + "&allowNearMiss=true").status()).isEqualTo(200);
         assertThat(warnings()).isEmpty();
         assertThat(tools.get(none).status()).isEqualTo(200);
+        assertThat(warnings()).singleElement().asString().contains(MISSPELLED);
+    }
+
+    @Test
+    void allowingANearMissOfTheCriteriaKeepsTheWarningAboutAFilter() {
+        String none = "events?queue=bills&consumerGroup=large&type=sent&exactly=0&allowPending=true";
+        putBill("Amount", "5000");
+
+        assertThat(tools.get(none + "&allowNearMiss=true").status()).isEqualTo(200);
+
         assertThat(warnings()).singleElement().asString().contains(MISSPELLED);
     }
 

@@ -188,8 +188,6 @@ class EventChecker {
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
             if (expected.isNone()) {
                 inactiveFunctions.refuseOrWarn(accounts, filter.sources(), claim, expected);
-            }
-            if (expected.isNone() && !allowsNearMiss) {
                 String account = Collections.min(accounts); // any will do, because they are listed and reset together
                 explanation.warning(cursor.all()).ifPresent(warning -> warnings.add(account, warning));
             }
