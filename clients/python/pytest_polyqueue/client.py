@@ -1,7 +1,6 @@
 """An account's test tools. The server does the work and writes the messages, so that all clients behave alike."""
 
 import base64
-import contextlib
 import datetime
 import decimal
 import http.client
@@ -799,18 +798,15 @@ class Polyqueue:
 
     def close(self) -> None:
         """Deletes the account, or resets the default accounts. The fixtures call this."""
-        self._start_closing()()
-
-    def _start_closing(self) -> Callable[[], object]:
-        """Returns a function that waits until the server has finished."""
         for trigger in self._triggers:
             trigger.stop()
         TURNS.end(self)
         if self._oci_directory:
             self._oci_directory.cleanup()
         if self.account == "default":
-            return self._server.send("POST", "reset", query={"account": self.account, "wait": "0s"})
-        return self._server.send("DELETE", f"accounts/{self.account}")
+            self._call("POST", "reset", wait="0s")
+        else:
+            self._server.call("DELETE", f"accounts/{self.account}")
 
     def _wait(self, wait: Duration | None) -> str | None:
         return _duration(_first(wait, self._timeout))
@@ -895,23 +891,22 @@ class _Connection:
             self._headers["Authorization"] = "Basic " + base64.b64encode(urllib.parse.unquote_to_bytes(login)).decode()
 
     def call(self, method: str, path: str, body: Json | None = None, query: Json | None = None) -> Json:
-        return self.send(method, path, body, query)()
-
-    def send(self, method: str, path: str, body: Json | None = None, query: Json | None = None) -> Callable[[], Json]:
-        """Sends a request, and returns a function that waits for its result."""
         body, query = _present(body or {}), _present(query or {})
         parameters = urllib.parse.urlencode({name: _text(value) for name, value in query.items()})
         waits = "wait" in body or "wait" in query
         content = json.dumps(body).encode() if method in ("POST", "PUT") else None
         connection = connections.take(self._origin, RESPONSE_SECONDS + (LONGEST_WAIT_SECONDS if waits else 0))
-        with self._closing_on_failure(connection):
+        try:
             connection.request(method, f"{self._path}/_polyqueue/{path}?{parameters}", content, self._headers)
-        return lambda: self._receive(connection)
-
-    def _receive(self, connection: http.client.HTTPConnection) -> Json:
-        with self._closing_on_failure(connection):
             response = connection.getresponse()
             status, text = response.status, response.read().decode(errors="replace")
+        except BaseException as error:  # also pytest-timeout's, or Ctrl-C
+            connection.close()
+            if isinstance(error, OSError | http.client.HTTPException):
+                raise ConnectionError(
+                    f"Cannot reach Polyqueue at {self.url} ({error}). Start the server, or unset POLYQUEUE_URL"
+                ) from None
+            raise
         connections.keep(self._origin, connection)
         if status < 300:
             return dict(json.loads(text or "{}"))
@@ -922,18 +917,6 @@ class _Connection:
         if status in (408, 409):
             raise CheckFailed(message)
         raise ValueError(message) if status == 400 else RuntimeError(f"Polyqueue responded with {status}: {message}")
-
-    @contextlib.contextmanager
-    def _closing_on_failure(self, connection: http.client.HTTPConnection) -> Iterator[None]:
-        try:
-            yield
-        except BaseException as error:  # also pytest-timeout's, or Ctrl-C
-            connection.close()
-            if isinstance(error, OSError | http.client.HTTPException):
-                raise ConnectionError(
-                    f"Cannot reach Polyqueue at {self.url} ({error}). Start the server, or unset POLYQUEUE_URL"
-                ) from None
-            raise
 
 
 def _write_oci_config(contents: Json) -> tempfile.TemporaryDirectory[str]:

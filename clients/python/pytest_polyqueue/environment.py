@@ -147,13 +147,20 @@ def sharing_botocore_models() -> Iterator[None]:
 
 
 def _with_shared_loader() -> dict[str, Any]:
-    # A copy, as each client makes of its session's, because registering the handlers takes a third of a client's time
-    hooks = copy.copy(_builtin_hooks(tuple(sys.modules["botocore.handlers"].BUILTIN_HANDLERS)))
-    session = sys.modules["botocore.session"].Session(event_hooks=hooks, include_builtin_handlers=False)
+    session = _new_session()
     loader = _loader(session.get_config_variable("data_path"))
     loader.search_paths[:] = dict.fromkeys(loader.search_paths)  # boto3 appends its own path for each session
     session.register_component("data_loader", loader)
     return {"botocore_session": session}
+
+
+def _new_session() -> Any:
+    # Every session runs the initializers, so their handlers would stay in the cache. If in doubt, assume there are some
+    if getattr(sys.modules["botocore"], "_INITIALIZERS", True):
+        return sys.modules["botocore.session"].get_session()
+    # A copy, as each client makes of its session's, because registering the handlers takes a third of a client's time
+    hooks = copy.copy(_builtin_hooks(tuple(sys.modules["botocore.handlers"].BUILTIN_HANDLERS)))
+    return sys.modules["botocore.session"].Session(event_hooks=hooks, include_builtin_handlers=False)
 
 
 @functools.cache

@@ -83,7 +83,6 @@ class Run:
         self._cleanup.enter_context(
             leaving_requests_to_moto(lambda: self._endpoint if self.test_uses_polyqueue is False else None)
         )
-        self.deletions = contextlib.ExitStack()  # closing it waits until the last test's account has been deleted
         self.fixture_keys = contextlib.ExitStack()  # gives the running test's fixtures the account's keys
         self.fixture_names: set[str] = set()  # the fixtures of the tests that use Polyqueue
         self.live_fixtures: set[object] = set()  # those that are set up and outlast a test
@@ -136,7 +135,7 @@ class Run:
         settings = chosen_settings(self._config.getini("polyqueue_settings"))
         if not self._url:
             try:
-                server = Server(self.notify, settings)
+                server = Server(self._notify, settings)
             except RuntimeError as failure:
                 self._start_failure = failure
                 raise
@@ -148,13 +147,13 @@ class Run:
             inherited.setenv(APPLIED_SETTINGS, str(settings))
         elif settings and str(settings) not in (os.environ.get(APPLIED_SETTINGS), self._unapplied_settings):
             self._unapplied_settings = str(settings)
-            self.notify(
+            self._notify(
                 f"Polyqueue cannot apply {', '.join(settings)}, because its server is already running."
                 " Apply these settings when you start that server"
             )
         return self._url
 
-    def notify(self, line: str) -> None:
+    def _notify(self, line: str) -> None:
         capture = self._config.pluginmanager.getplugin("capturemanager")
         with capture.global_and_fixture_disabled() if capture else contextlib.nullcontext():
             print(line, file=sys.stderr, flush=True)
@@ -411,12 +410,9 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     else:
         account = run.create_account(*marker.args, **marker.kwargs) if marker else run.create_account()
         request.node.stash[ACCOUNT] = account
-        with pointing_at(account):
-            try:
-                yield account
-                warnings = _end_test(request.node, account)
-            finally:  # the server deletes it while it creates the next test's
-                run.deletions.callback(account._start_closing())
+        with pointing_at(account), account:
+            yield account
+            warnings = _end_test(request.node, account)
     # Last, because pytest's filters can turn a warning into an error
     for warning in run.take_template_warnings() + warnings:
         request.node.warn(PolyqueueWarning(warning))
@@ -437,7 +433,6 @@ def _polyqueue_first(request: pytest.FixtureRequest) -> Iterator[None]:
     run.fixture_keys.close()
     if _uses_polyqueue(request.node):
         request.getfixturevalue("polyqueue")
-    run.deletions.close()  # so that nothing of the last test, such as a push, can reach this one
     with run.restore_keys(request.node):
         yield
 
@@ -469,15 +464,6 @@ def pytest_runtest_makereport(
             text = str(error)
         report.sections.append(("Polyqueue", text))
     return report
-
-
-@pytest.hookimpl(trylast=True)  # an interrupted test is torn down in this hook too
-def pytest_sessionfinish(session: pytest.Session) -> None:
-    run = session.config.stash[RUN]
-    try:
-        run.deletions.close()
-    except (OSError, RuntimeError) as error:  # no test is left to fail
-        run.notify(f"Polyqueue cannot delete the last test's account: {error}")
 
 
 def pytest_terminal_summary(terminalreporter: Any) -> None:

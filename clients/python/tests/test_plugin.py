@@ -48,6 +48,72 @@ def test_an_account_is_gone_before_the_next_test_begins(project):
     project.runpytest_subprocess().assert_outcomes(passed=4)
 
 
+def test_an_account_is_gone_before_a_wider_fixture_runs(project):
+    project.makepyfile("""
+        import pytest
+
+        earlier = []
+
+        def assert_gone():
+            with pytest.raises(ValueError, match="no SQS queue named orders"):
+                earlier[-1].queue_url("orders")
+
+        @pytest.fixture(scope="module")
+        def application():
+            assert_gone()
+            yield
+            assert_gone()
+
+        @pytest.mark.polyqueue(queues="queues.yaml")
+        def test_first(polyqueue):
+            earlier.append(polyqueue)
+
+        @pytest.mark.polyqueue(queues="queues.yaml")
+        def test_second(polyqueue, application):
+            earlier.append(polyqueue)
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)
+
+
+def test_a_failed_deletion_is_an_error_of_the_accounts_own_test(project):
+    project.makepyfile("""
+        def test_first(polyqueue):
+            polyqueue._server._path += "/missing"
+            polyqueue.verify_faults = polyqueue.warnings = list  # so that only the deletion fails
+
+        def test_second(polyqueue):
+            pass
+        """)
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(passed=2, errors=1)
+    result.stdout.fnmatch_lines(["*ERROR at teardown of test_first*"])
+
+
+def test_a_forked_test_takes_no_response_from_its_parent(project):
+    project.makeconftest("""
+        import os, pytest
+        from _pytest.runner import runtestprotocol
+
+        @pytest.hookimpl(tryfirst=True)
+        def pytest_runtest_protocol(item):  # as pytest-forked does
+            if item.name == "test_forked":
+                if (child := os.fork()) == 0:
+                    os._exit(any(report.failed for report in runtestprotocol(item, log=False)))
+                assert os.waitpid(child, 0)[1] == 0
+                return True
+        """)
+    project.makepyfile("""
+        def test_before(polyqueue): pass
+        def test_forked(polyqueue): pass
+        def test_after(polyqueue): pass
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)
+
+
 def test_an_application_that_connects_when_it_is_imported_shares_an_account_that_is_reset(project, monkeypatch):
     monkeypatch.setenv("AWS_PROFILE", "production")
     monkeypatch.setenv("AWS_ENDPOINT_URL_SQS", "http://127.0.0.1:1")
@@ -120,6 +186,31 @@ def test_a_new_session_has_the_builtin_handlers_but_none_of_an_earlier_test(proj
         """)
 
     project.runpytest_subprocess().assert_outcomes(passed=3)
+
+
+def test_a_botocore_initializer_runs_once_for_a_session_until_it_is_unregistered(project):
+    project.makepyfile("""
+        import boto3, botocore
+
+        calls = []
+
+        def initialize(session):
+            calls.append("initializer")
+            session.register("before-call.sqs", lambda **_: calls.append("handler"))
+
+        def test_registered(polyqueue):
+            botocore.register_initializer(initialize)
+            boto3.client("sqs").list_queues()
+            assert calls == ["initializer", "handler"]
+
+        def test_unregistered(polyqueue):
+            botocore.unregister_initializer(initialize)
+            calls.clear()
+            boto3.client("sqs").list_queues()
+            assert calls == []
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)
 
 
 def test_without_settings_each_test_has_an_account_unless_a_fixture_shares_one(project, monkeypatch):
