@@ -39,19 +39,33 @@ function usePolyqueue(options) {
   function endFile() {
     if (shared.endFile !== endFile) return;
     shared.endFile = undefined;
-    mainProcess.off('exit', endFile);
+    mainProcess.off('exit', endAtExit);
     try {
       polyqueue.close();
     } finally {
       restoreEnvironment();
     }
   }
+  /** Must not throw, because that would skip the later listeners, such as the one that stops the server. */
+  function endAtExit() {
+    try {
+      endFile();
+    } catch (error) {
+      mainProcess.stderr.write(`${error}\n`);
+      mainProcess.exitCode ||= 1;
+    }
+  }
   shared.endFile = endFile;
   shared.fileEnv = process.env;
-  mainProcess.prependListener('exit', endFile); // before the server is stopped
+  mainProcess.prependListener('exit', endAtExit); // before the server is stopped
 
   const triggers = triggersOf.get(polyqueue);
   triggers.setInTest(false);
+  async function cleanUp(name) {
+    triggers.setInTest(false);
+    for (const warning of await polyqueue.warnings()) console.warn(`Polyqueue warning in "${name}": ${warning}`);
+    await polyqueue.reset();
+  }
   let running = 0; // subtests and concurrent tests overlap, and only the last one to end may reset the account
   runner.install({
     testTimeout: testTimeout(),
@@ -63,6 +77,7 @@ function usePolyqueue(options) {
     async afterTest({ name, failures, explain }) {
       running = Math.max(0, running - 1);
       const last = running === 0;
+      const errors = [];
       try {
         // A check is unfinished if the test timed out or did not await it. Its explanation is still useful
         const unfinished = last ? await unfinishedCalls(polyqueue) : undefined;
@@ -72,13 +87,12 @@ function usePolyqueue(options) {
         } else if (!failures.some((failure) => failure?.name === CheckFailed.name)) {
           explain(unfinished?.message ?? (await polyqueue.report()));
         }
-      } finally {
-        if (last) {
-          triggers.setInTest(false);
-          for (const warning of await polyqueue.warnings()) console.warn(`Polyqueue warning in "${name}": ${warning}`);
-          await polyqueue.reset();
-        }
+      } catch (error) {
+        errors.push(error);
       }
+      if (last) await cleanUp(name).catch((error) => errors.push(error));
+      if (errors.length > 1) throw new AggregateError(errors, errors.map(({ message }) => message).join('\n'));
+      if (errors.length > 0) throw errors[0];
     },
     afterFile: endFile,
   });

@@ -59,7 +59,10 @@ function forNodeTest() {
         test.after(() => {
           const failures = test.error ? [test.error.cause ?? test.error] : [];
           const explain = (text) => text.split('\n').forEach((line) => test.diagnostic(line));
-          return afterTest({ name: test.name, failures, explain });
+          return afterTest({ name: test.name, failures, explain }).catch((error) => {
+            if (failures.length > 0) explain(error.message); // node:test shows only a test's first error
+            throw error;
+          });
         });
       });
     },

@@ -175,3 +175,48 @@ test('a consumer that accepts a dead letter too late fails the test, unless that
 
   assert.match(output, /^not ok 1 - unexpected$.*accepted it too late.*^ok 2 - expected$/ms);
 });
+
+/** The start of a file for node:test. leaveWorkBehind resolves to a function that makes the handler's late call. */
+const WITH_LATE_CALL = `
+  const { after, test } = require('node:test');
+  const polyqueue = require('polyqueue-test').${USE};
+  const sqs = new (require('@aws-sdk/client-sqs').SQS)(polyqueue.aws);
+  async function leaveWorkBehind() {
+    const { promise, resolve } = Promise.withResolvers();
+    let work;
+    await polyqueue.trigger('orders', async () => void (work = promise.then(() => sqs.listQueues({}))));
+    await sqs.sendMessage({ QueueUrl: polyqueue.queueUrl('orders'), MessageBody: 'one' });
+    await polyqueue.expect('orders', 'deleted');
+    return () => resolve() ?? work;
+  }`;
+
+for (const [failure, code, expected] of [
+  ['a fault that hits nothing', "await polyqueue.inject('PurgeQueue', { error: true })", /fault.*PurgeQueue/i],
+  ["the test's own error", "throw new Error('telltale')", /telltale/],
+]) {
+  test(`a late call is reported together with ${failure}`, async (t) => {
+    const file = `${WITH_LATE_CALL}
+      test('it', async () => {
+        const callLate = await leaveWorkBehind();
+        await callLate();
+        ${code};
+      });`;
+
+    const { output } = await createProject(t, { 'a.js': file }).node(['--test-reporter=tap', 'a.js']);
+
+    for (const each of [/^not ok 1 - it$/m, expected, /allowLateCalls/]) assert.match(output, each);
+  });
+}
+
+test('a late call after the last test fails the process, and later exit listeners still run', async (t) => {
+  const file = `${WITH_LATE_CALL}
+    let callLate;
+    test('it', async () => void (callLate = await leaveWorkBehind()));
+    after(() => callLate());
+    process.on('exit', () => console.log('the later listener'));`;
+
+  const { status, output } = await createProject(t, { 'a.js': file }).node(['--test-reporter=tap', 'a.js']);
+
+  for (const each of [/^ok 1 - it$/m, /allowLateCalls/, /the later listener/]) assert.match(output, each);
+  assert.equal(status, 1, output);
+});
