@@ -3,6 +3,9 @@
 ALTER TABLE delivery ADD COLUMN attempts bytea;
 ALTER TABLE fifo_delivery ADD COLUMN attempts bytea;
 
+-- Why the latest attempt failed, for the dead letter of a push that expires before its next one.
+ALTER TABLE push ADD COLUMN last_error text;
+
 -- Where recent dead letters went, so that a late delete or extension finds them by its receipt.
 CREATE TABLE dead_letter_address (
     id                       bigint  NOT NULL,             -- in a FIFO queue, the sequence number

@@ -48,7 +48,7 @@ export function attemptList(attempts) {
             moment(received),
             div(
               end === 'pushFailed'
-                ? `Push ${count(number)} from ${consumer} failed`
+                ? `${number ? `Push ${count(number)}` : 'Delivery'} from ${consumer} failed`
                 : `Receive ${count(number)}${consumer ? ` by ${consumer}` : ''}`,
               facts(attempt).map((fact) => p({ class: 'note', dir: 'auto' }, fact)),
             ),

@@ -44,6 +44,13 @@ record MessageObservers(List<MessageObserver> observers) implements MessageObser
     }
 
     @Override
+    public void deadLettersDeletedLate(Queue source, int count) {
+        for (MessageObserver observer : observers) {
+            observer.deadLettersDeletedLate(source, count);
+        }
+    }
+
+    @Override
     public void visibilityChanged(Queue queue, List<VisibilityChange> changes, List<Settled> results) {
         for (MessageObserver observer : observers) {
             observer.visibilityChanged(queue, changes, results);

@@ -3,6 +3,7 @@ package dev.polyqueue.engine;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.QueueVariant.Route;
 import dev.polyqueue.engine.bulk.BulkAction;
@@ -24,6 +25,8 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.platform.metrics.MessageEventCounter;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -34,6 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What claims, settlements and moves write into a message's attempts, in every kind of queue. */
 class AttemptsIT {
@@ -146,8 +150,9 @@ class AttemptsIT {
         assertThat(engine.receive(route.target(), route.deadLetters(), 1)).hasSize(1);
         List<Settled> deletes = get(engine.messages.delete(route.source(), List.of(receipt, receipt), rule(variant)));
 
-        assertThat(extension).isEqualTo(Settled.GONE.withLate(true));
-        assertThat(deletes).containsExactlyInAnyOrder(Settled.GONE.withLate(true), Settled.GONE);
+        assertThat(extension).isEqualTo(Settled.GONE);
+        assertThat(deletes).containsExactly(Settled.GONE, Settled.GONE);
+        assertThat(lateDeletes(route.source())).isOne();
         assertThat(failed(route).late()).isEqualTo(new Late(true, start + 9_000, start + TIMEOUT));
         assertThat(attempts(route.target(), route.deadLetters())
                         .latest()
@@ -221,7 +226,64 @@ class AttemptsIT {
             get(deleted);
         }
 
+        await().until(() -> failed(route).evidence() == Evidence.LATE_DELETE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSourceIsNotLockedWhileItsDeadLetterWaitsForAFrozenServer(boolean deletes) {
+        Route route = QueueVariant.SQS_FIFO.createWithDeadLetters(engine);
+        Receipt receipt = deadLetter(QueueVariant.SQS_FIFO, route);
+        String locked = "active_consumer_group WHERE queue_id = ";
+
+        try (HeldLock frozen =
+                HeldLock.on(server.database(), locked + route.target().id())) {
+            CompletableFuture<?> amended = deletes
+                    ? engine.messages.delete(route.source(), List.of(receipt), ReceiptRule.IN_FLIGHT)
+                    : engine.messages.recordFailure(route.source(), List.of(receipt), "out of memory");
+            frozen.awaitWaiter();
+
+            engine.sendFifo(route.source(), "order", "next", "next");
+            assertThat(engine.receive(route.source(), 1)).hasSize(1);
+            assertThat(failed(route).evidence()).isEqualTo(Evidence.NONE);
+            frozen.commit();
+            get(amended);
+        }
+
+        await().until(() -> failed(route).evidence() == (deletes ? Evidence.LATE_DELETE : Evidence.FAILURE));
+    }
+
+    @Test
+    void anEarlierReceiptChangesOnlyTheTimeoutOfTheCurrentAttempt() {
+        Queue queue = withMessage(QueueVariant.SQS);
+        Receipt earlier = receive(queue, "first").receipt();
+        advance(TIMEOUT);
+        Receipt current = receive(queue, "second").receipt();
+        advance(500);
+
+        engine.change(queue, earlier, 0, ReceiptRule.ANY);
+
+        assertThat(attempts(queue).latest())
+                .contains(DeliveryAttempt.received(2, start + TIMEOUT, "second", start + TIMEOUT + 500));
+        engine.change(queue, current, 0, ReceiptRule.ANY);
+        assertThat(attempts(queue).latest().orElseThrow().end()).isEqualTo(End.RELEASED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deletingADeadLetterIsLateAfterTheServerHasReleasedIt(QueueVariant variant) {
+        Route route = variant.createWithDeadLetters(engine);
+        variant.send(engine, route.source(), "order");
+        Delivery delivery = receive(route.source(), "slow");
+        engine.messages.release(route.source(), List.of(delivery), rule(variant), false);
+        get(engine.messages.awaitWrites(route.source()));
+        assertThat(engine.receive(route.source(), 1)).isEmpty();
+
+        engine.delete(route.source(), delivery.receipt(), rule(variant));
+
+        assertThat(failed(route).end()).isEqualTo(End.UNDELIVERED);
         assertThat(failed(route).evidence()).isEqualTo(Evidence.LATE_DELETE);
+        assertThat(lateDeletes(route.source())).isOne();
     }
 
     @ParameterizedTest
@@ -238,6 +300,10 @@ class AttemptsIT {
         assertThat(get(engine.messages.delete(queue, List.of(released, shortened), rule(variant))))
                 .extracting(Settled::late)
                 .containsExactly(false, true);
+    }
+
+    private long lateDeletes(Queue queue) {
+        return server.bean(MessageEventCounter.class).count(Event.DELETED_LATE, queue.id());
     }
 
     private Queue withMessage(QueueVariant variant) {

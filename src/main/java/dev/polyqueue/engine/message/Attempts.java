@@ -82,18 +82,19 @@ public final class Attempts {
     }
 
     /**
-     * Records a delete or an extension. Empty if it is in time, or is recorded already.
+     * Records a delete or an extension. Empty if it is in time, or is recorded already. Also empty if its attempt
+     * would not be kept, because nothing could then tell it from a repetition.
      *
      * @param hasMoved whether the receipt is from the queue that the message was dead-lettered from
      */
     public Optional<Attempts> withLate(Receipt receipt, boolean hasMoved, boolean deletes, long now) {
         List<DeliveryAttempt> all = new ArrayList<>(entries());
         int index = findOrRestore(all, receipt, hasMoved);
-        if (index < 0 || !all.get(index).isNewlyLate(receipt, deletes, now)) {
+        if (index < 0 || !all.get(index).isNewlyLate(receipt, hasMoved, deletes, now)) {
             return Optional.empty();
         }
         all.set(index, all.get(index).withLate(deletes, now));
-        return Optional.of(trimmed(all));
+        return Optional.of(trimmed(all)).filter(kept -> kept.entries().contains(all.get(index)));
     }
 
     /** Records why a function failed. Empty if the receipt is of none of these attempts. See {@link #withLate}. */

@@ -102,11 +102,15 @@ public record DeliveryAttempt(
         return number == receipt.receiveCount() && receivedAt == receipt.receivedAt();
     }
 
-    /** Whether a delete or an extension is late, and not a repetition of the one that is recorded. */
-    boolean isNewlyLate(Receipt receipt, boolean deletes, long now) {
+    /**
+     * Whether a delete or an extension is late, and not a repetition of the one that is recorded. Deleting a dead
+     * letter is late however the attempt ended, unless the consumer itself had given the message up.
+     */
+    boolean isNewlyLate(Receipt receipt, boolean hasMoved, boolean deletes, long now) {
         long deadline = hiddenUntil == UNKNOWN ? receipt.visibleAt() : hiddenUntil;
         boolean timedOut = (end == End.NONE || end == End.TIMEOUT_CHANGED) && receivedAt < deadline && deadline <= now;
-        return timedOut && (late == null || !late.deletes && (deletes || late.deadline != hiddenUntil));
+        boolean isLate = hasMoved && deletes ? end != End.RELEASED : timedOut;
+        return isLate && (late == null || !late.deletes && (deletes || late.deadline != hiddenUntil));
     }
 
     DeliveryAttempt withLate(boolean deletes, long now) {

@@ -22,6 +22,9 @@ public interface MessageObserver {
     /** A consumer has deleted messages. */
     default void deleted(Queue queue, List<Receipt> receipts, List<Settled> results) {}
 
+    /** Deletes that {@link #deleted} has reported as gone turned out to be late, since they were for dead letters. */
+    default void deadLettersDeletedLate(Queue source, int count) {}
+
     /** A consumer has changed how long messages are hidden. */
     default void visibilityChanged(Queue queue, List<VisibilityChange> changes, List<Settled> results) {}
 

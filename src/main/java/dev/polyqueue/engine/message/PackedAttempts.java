@@ -30,6 +30,9 @@ public final class PackedAttempts {
     /** Where the bytes of {@link #change} go, counted from 1. */
     public static final int CHANGE_POSITION = NUMBER_POSITION + Integer.BYTES;
 
+    /** How many of the bytes of {@link #change} hold the timeout. They come first. */
+    public static final int TIMEOUT_BYTES = Long.BYTES;
+
     private static final int MAX_CONSUMER_BYTES = 128;
     private static final int MAX_ERROR_BYTES = 256;
 
@@ -48,8 +51,8 @@ public final class PackedAttempts {
 
     /** The bytes that record a visibility change in the latest attempt. {@link End#NONE} keeps the recorded end. */
     public static byte[] change(long hiddenUntil, End end, long now) {
-        ByteBuffer out =
-                ByteBuffer.allocate(end == End.NONE ? Long.BYTES : CHANGE_BYTES).putLong(Math.max(now, hiddenUntil));
+        ByteBuffer out = ByteBuffer.allocate(end == End.NONE ? TIMEOUT_BYTES : CHANGE_BYTES)
+                .putLong(Math.max(now, hiddenUntil));
         return (end == End.NONE ? out : out.putLong(now).put((byte) end.ordinal())).array();
     }
 

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param receipt the new receipt after a visibility change, else null
  * @param messageId the message's ID after a visibility change or a bulk action, else 0. A FIFO queue's receipt does not
  *     have it
- * @param late whether it came after its attempt's visibility timeout; false if it repeats a late one
+ * @param late whether it came after its attempt's visibility timeout; false if it repeats a late one, or is for a
+ *     dead letter
  */
 public record Settled(Outcome outcome, @Nullable Receipt receipt, long messageId, boolean late) {
 

@@ -36,7 +36,8 @@ final class ConfirmationStore {
         long now = clocks.now(topic.account());
         Publication publication = new Publication(
                 ids.next(), now, now + topic.definition().retention().toMillis(), draft);
-        NewPush push = new NewPush(new PushLease(topic.id(), publication.id(), subscription.id(), now), 0);
+        NewPush push =
+                new NewPush(new PushLease(topic.id(), publication.id(), subscription.id(), now), FailureCounts.NONE);
         repository.insert(List.of(new Add(topic.id(), List.of(publication), List.of(push))));
         TransactionRunner.afterCommit(() -> {
             backlogs.stored(topic.id());

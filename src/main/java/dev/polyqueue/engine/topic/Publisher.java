@@ -320,7 +320,7 @@ public final class Publisher {
                             attempt -> {
                                 firstAttempts.add(attempt);
                                 firstAttemptBytes += bytes;
-                                pushes.add(new NewPush(attempt.lease(), 0));
+                                pushes.add(new NewPush(attempt.lease(), FailureCounts.NONE));
                             },
                             () -> leaveToDispatcher(push));
         }
@@ -334,7 +334,7 @@ public final class Publisher {
             Result result = attemptRunner.failed(push, target.refusal());
             Retry retry = result.retry();
             if (retry != null) {
-                pushes.add(new NewPush(push.leaseUntil(retry.dueAt()), 1));
+                pushes.add(new NewPush(push.leaseUntil(retry.dueAt()), retry.failures()));
                 report(push, result);
                 afterCommit.add(() -> dispatcher.wakeAt(retry.dueAt(), topic));
             } else if (result.queue() == null) {
@@ -393,7 +393,7 @@ public final class Publisher {
         }
 
         private void leaveToDispatcher(Push push) {
-            pushes.add(new NewPush(push.leaseUntil(now), 0));
+            pushes.add(new NewPush(push.leaseUntil(now), FailureCounts.NONE));
             afterCommit.add(dispatcher::wake);
         }
     }

@@ -77,12 +77,18 @@ final class PushAttemptRunner {
      * @param retry the next attempt; null if there is none
      * @param queue the queue that gets the message when the push ends, or null
      * @param reason as in {@link PushSender#ended}
+     * @param expired whether the push has ended without this attempt, because its message had expired
      */
     record Result(
             Outcome outcome,
             @Nullable Retry retry,
             @Nullable QueueKey queue,
-            @Nullable String reason) {
+            @Nullable String reason,
+            boolean expired) {
+
+        Result(Outcome outcome, @Nullable Retry retry, @Nullable QueueKey queue, @Nullable String reason) {
+            this(outcome, retry, queue, reason, false);
+        }
 
         static Result delivered(Push push) {
             return new Result(Outcome.DELIVERED, null, push.topic().queueOf(push.subscription()), null);
@@ -185,7 +191,7 @@ final class PushAttemptRunner {
 
     private CompletableFuture<Result> attemptAndDecide(Push push) {
         if (push.publication().expiresAt() <= now(push)) {
-            return decide(push, each -> failed(each, "the message has expired"));
+            return decide(push, PushAttemptRunner::expired);
         }
         QueueKey queue = push.topic().queueOf(push.subscription());
         if (queue != null) {
@@ -245,7 +251,7 @@ final class PushAttemptRunner {
         Retry retry = retry(
                 push,
                 pushSender(push).retryDelayMillis(push),
-                push.failureCounts().plusDeliveryFailure());
+                push.failureCounts().plusDeliveryFailure(reason));
         return retry == null ? givenUp(push, reason) : new Result(Outcome.FAILED, retry, null, reason);
     }
 
@@ -253,13 +259,19 @@ final class PushAttemptRunner {
         Retry retry = retry(
                 push,
                 pushSender(push).processingRetryDelayMillis(push),
-                push.failureCounts().plusProcessingFailure());
+                push.failureCounts().plusProcessingFailure(reason));
         return new Result(retry == null ? Outcome.DROPPED : Outcome.FAILED, retry, null, reason);
     }
 
     private @Nullable Retry retry(Push push, OptionalLong pause, FailureCounts failures) {
         long dueAt = now(push) + pause.orElse(0);
         return pause.isPresent() && dueAt < push.publication().expiresAt() ? new Retry(dueAt, failures) : null;
+    }
+
+    private static Result expired(Push push) {
+        String error = push.failureCounts().lastError();
+        Result end = givenUp(push, "the message has expired" + (error == null ? "" : "; the last error was: " + error));
+        return new Result(end.outcome(), null, end.queue(), end.reason(), true);
     }
 
     private static Result givenUp(Push push, @Nullable String reason) {
@@ -324,8 +336,9 @@ final class PushAttemptRunner {
         String subscription = "topic %s (subscription %s)"
                 .formatted(push.topic().key().name(), pushSender(push).label(push.subscription()));
         long now = now(push);
+        int tries = push.failures() + (result.expired() ? 0 : 1);
         return Attempts.NONE
-                .plus(DeliveryAttempt.failedPush(push.failures() + 1, now, subscription, result.reason()))
+                .plus(DeliveryAttempt.failedPush(tries, now, subscription, result.reason()))
                 .deadLettered(now);
     }
 

@@ -61,9 +61,9 @@ sealed interface PushChange {
      * A push to be stored.
      *
      * @param lease expires when the push is due
-     * @param failures number of failed attempts so far
+     * @param failures the failed attempts so far
      */
-    record NewPush(PushLease lease, int failures) {}
+    record NewPush(PushLease lease, FailureCounts failures) {}
 
     /**
      * Removes a push, and its message if this was the last push. Refused if the push has been leased again or is gone.

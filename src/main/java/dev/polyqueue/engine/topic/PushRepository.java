@@ -52,9 +52,9 @@ class PushRepository {
             """;
 
     private static final String INSERT_PUSHES = """
-            INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures, processing_failures)
+            INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures, processing_failures, last_error)
             VALUES (:rowQueueId, unnest(:publicationId::int8[]), unnest(:subscriptionId::int8[]),
-                    unnest(:dueAt::int8[]), unnest(:failures::int4[]), DEFAULT)
+                    unnest(:dueAt::int8[]), unnest(:failures::int4[]), DEFAULT, unnest(:lastError::text[]))
             """;
 
     private static final String TOPICS = "SELECT id FROM topic";
@@ -87,14 +87,15 @@ class PushRepository {
      */
     private static final String DUE = CitusSql.expand("""
             SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at,
-                   next.failures, next.processing_failures,
+                   next.failures, next.processing_failures, next.last_error,
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
                     WHERE ${inShard(topic_id)}
                       AND topic_id = next.topic_id AND id = next.publication_id) AS bytes
             FROM unnest(:topicIds::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
                  AS wanted(topic_id, subscription_id, number, now)
             CROSS JOIN LATERAL (
-              SELECT topic_id, publication_id, subscription_id, due_at, failures, processing_failures FROM push
+              SELECT topic_id, publication_id, subscription_id, due_at, failures, processing_failures, last_error
+              FROM push
               WHERE ${inShard(topic_id)}
                 AND topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
               ORDER BY due_at, publication_id LIMIT wanted.number) AS next
@@ -165,10 +166,12 @@ class PushRepository {
     /** Sets a new due time and failure counts on the pushes whose lease is still held, and returns those leases. */
     private static final String POSTPONE = CitusSql.expand("""
             UPDATE push
-            SET due_at = lease.next_due_at, failures = lease.failures, processing_failures = lease.processing_failures
+            SET due_at = lease.next_due_at, failures = lease.failures, processing_failures = lease.processing_failures,
+                last_error = lease.last_error
             FROM unnest(:topicIds::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
-                        :failures::int4[], :processingFailures::int4[], :nextDueAt::int8[])
-                 AS lease(topic_id, publication_id, subscription_id, due_at, failures, processing_failures, next_due_at)
+                        :failures::int4[], :processingFailures::int4[], :lastError::text[], :nextDueAt::int8[])
+                 AS lease(topic_id, publication_id, subscription_id, due_at, failures, processing_failures, last_error,
+                          next_due_at)
             WHERE ${inShard(push.topic_id)}
               AND ${inShard(lease.topic_id)}
               AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
@@ -248,7 +251,8 @@ class PushRepository {
                 adds.stream().flatMap(add -> add.pushes().stream()).toList();
         List<PushLease> leases = pushes.stream().map(NewPush::lease).toList();
         withLeases(part.insert(jdbc, INSERT_PUSHES, longs(leases, PushLease::topicId)), leases)
-                .param("failures", ints(pushes, NewPush::failures))
+                .param("failures", ints(pushes, push -> push.failures().total()))
+                .param("lastError", texts(pushes, push -> push.failures().lastError()))
                 .update();
     }
 
@@ -291,7 +295,10 @@ class PushRepository {
                         .query((row, n) -> new DuePush(
                                 leaseOf(row),
                                 row.getLong("due_at"),
-                                new FailureCounts(row.getInt("failures"), row.getInt("processing_failures")),
+                                new FailureCounts(
+                                        row.getInt("failures"),
+                                        row.getInt("processing_failures"),
+                                        row.getString("last_error")),
                                 row.getLong("bytes")))
                         .list()
                         .stream())
@@ -348,6 +355,9 @@ class PushRepository {
                         .param(
                                 "processingFailures",
                                 ints(shard.rows(), change -> change.failures().inProcessing()))
+                        .param(
+                                "lastError",
+                                texts(shard.rows(), change -> change.failures().lastError()))
                         .param("nextDueAt", longs(shard.rows(), Postpone::dueAt))))
                 .toList();
     }

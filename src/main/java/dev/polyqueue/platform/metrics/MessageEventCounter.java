@@ -76,6 +76,11 @@ public final class MessageEventCounter implements MessageObserver {
     }
 
     @Override
+    public void deadLettersDeletedLate(Queue source, int count) {
+        add(Event.DELETED_LATE, source.id(), count);
+    }
+
+    @Override
     public void expired(long queueId, List<Long> ids) {
         add(Event.EXPIRED, queueId, ids.size());
     }

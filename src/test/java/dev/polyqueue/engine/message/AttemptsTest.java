@@ -8,6 +8,8 @@ import dev.polyqueue.engine.message.DeliveryAttempt.Late;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Attempt {@code n} begins at second {@code 10 n}, with a visibility timeout of two seconds. */
 class AttemptsTest {
@@ -98,6 +100,28 @@ class AttemptsTest {
 
         assertThat(numbers(late)).containsExactly(1, 7, 17, 18, 19, 20, MOVE);
         assertThat(late.entries().get(1).late()).isEqualTo(new Late(true, LATER, DeliveryAttempt.UNKNOWN));
+    }
+
+    @Test
+    void aRepeatedLateDeleteDoesNotCountAfterItsAttemptWasDropped() {
+        Attempts dead = received(Attempts.NONE, 1, 20).deadLettered(205_000);
+        Attempts first = dead.withLate(receipt(7), true, true, LATER).orElseThrow();
+
+        Attempts second = first.withLate(receipt(9), true, true, LATER).orElseThrow();
+
+        assertThat(numbers(second)).containsExactly(1, 9, 17, 18, 19, 20, MOVE);
+        assertThat(second.withLate(receipt(7), true, true, LATER)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "UNDELIVERED", "RELEASED_IN_CONSOLE", "RELEASED"})
+    void deletingADeadLetterIsLateUnlessItsConsumerHasReleasedIt(End end) {
+        Attempts visible = Attempts.NONE.plus(new DeliveryAttempt(1, 10_000, "key", 10_000, end, 0, null, null));
+        Attempts dead = visible.deadLettered(11_000);
+
+        assertThat(dead.withLate(receipt(1), true, true, LATER).isPresent()).isEqualTo(end != End.RELEASED);
+        assertThat(dead.withLate(receipt(1), true, false, LATER)).isEmpty();
+        assertThat(visible.withLate(receipt(1), false, true, LATER)).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.DeliveryAttempt;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.service.SendRequest;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** How messages get from a topic to its subscriptions. On a server of its own, since it moves the clock. */
@@ -288,6 +291,32 @@ class PushIT {
                 assertThat(PUSH_SENDER.outcomes("expires")).containsExactly(Outcome.FAILED, Outcome.DEAD_LETTERED));
         assertThat(engine.receive(dead)).containsExactly("x");
         assertThat(engine.storedMessages(topic)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anExpiredPushsDeadLetterHasItsLastErrorAndOnlyTheTriesThatHappened(boolean toQueue) {
+        String name = "expires-" + toQueue;
+        PUSH_SENDER.fail(name, "HTTP 500\0");
+        Endpoint endpoint = toQueue ? new Endpoint(name, name) : Endpoint.external(name);
+        Topic topic = engine.subscribe(engine.create(), "s", endpoint, RetrySchedule.EXPONENTIAL_DECAY, null);
+        Queue dead = engine.queue(topic, name + "-dead");
+        engine.topics.changeSubscription(topic.key(), "s", before -> before.withDeadLetterQueue(name + "-dead"));
+        engine.clock.freeze();
+        engine.publish(topic, "x", null);
+        await().until(() -> PUSH_SENDER.outcomes(name).size() == 1);
+
+        engine.clock.advance(Duration.ofDays(2));
+
+        await().until(() -> PUSH_SENDER.outcomes(name).contains(Outcome.DEAD_LETTERED));
+        DeliveryAttempt last = engine.deliveries(dead)
+                .getFirst()
+                .message()
+                .attempts()
+                .entries()
+                .getFirst();
+        assertThat(last.number()).isOne();
+        assertThat(last.error()).contains("expired", toQueue ? "does not exist" : "HTTP 500");
     }
 
     private static Publication.Draft draft(String body) {

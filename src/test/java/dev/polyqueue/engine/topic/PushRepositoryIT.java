@@ -117,7 +117,9 @@ class PushRepositoryIT {
         pushes.insert(List.of(new Add(
                 topic,
                 List.of(publication),
-                leases.stream().map(lease -> new NewPush(lease, 0)).toList())));
+                leases.stream()
+                        .map(lease -> new NewPush(lease, FailureCounts.NONE))
+                        .toList())));
         return leases;
     }
 

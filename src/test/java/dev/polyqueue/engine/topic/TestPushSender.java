@@ -32,6 +32,12 @@ final class TestPushSender implements PushSender {
     private final Map<String, Function<Push, CompletableFuture<Boolean>>> endpoints = new ConcurrentHashMap<>();
     private final Map<String, List<Push>> tries = new ConcurrentHashMap<>();
     private final Map<String, List<Push.Outcome>> outcomes = new ConcurrentHashMap<>();
+    private final Map<String, String> errors = new ConcurrentHashMap<>();
+
+    void fail(String address, String error) {
+        errors.put(address, error);
+        answer(address, false);
+    }
 
     void answer(String address, boolean taken) {
         answer(address, push -> CompletableFuture.completedFuture(taken));
@@ -84,7 +90,7 @@ final class TestPushSender implements PushSender {
         return endpoints
                 .get(address)
                 .apply(push)
-                .thenApply(taken -> taken ? AttemptResult.ACCEPTED : AttemptResult.failed(null));
+                .thenApply(taken -> taken ? AttemptResult.ACCEPTED : AttemptResult.failed(errors.get(address)));
     }
 
     @Override

@@ -105,15 +105,19 @@ final class TopicFixture {
 
     /** Stores pushes as a publish would, but does not start them. */
     static void store(PushService store, Publication publication, PushLease... leases) {
-        List<NewPush> pushes =
-                Stream.of(leases).map(lease -> new NewPush(lease, 0)).toList();
+        List<NewPush> pushes = Stream.of(leases)
+                .map(lease -> new NewPush(lease, FailureCounts.NONE))
+                .toList();
         get(store.add(new Add(leases[0].topicId(), List.of(publication), pushes), List.of(), () -> {}));
     }
 
-    List<String> receive(Queue queue) {
-        List<Delivery> got = get(server.bean(MessageService.class)
+    List<Delivery> deliveries(Queue queue) {
+        return get(server.bean(MessageService.class)
                 .receive(new Receive(queue, queue.primary(), 10, 30_000, 0, () -> true, null)));
-        return got.stream()
+    }
+
+    List<String> receive(Queue queue) {
+        return deliveries(queue).stream()
                 .map(delivery -> new String(delivery.message().body(), StandardCharsets.UTF_8))
                 .toList();
     }

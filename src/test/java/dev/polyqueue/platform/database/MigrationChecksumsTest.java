@@ -25,7 +25,7 @@ class MigrationChecksumsTest {
             Map.entry("V4__definition_limit.sql", "3ecac0bc"),
             Map.entry("V5__receive_identity.sql", "39f928b8"),
             Map.entry("V6__named_files.sql", "87ecde48"),
-            Map.entry("V7__attempts.sql", "fd937a9f"),
+            Map.entry("V7__attempts.sql", "d6cc6c60"),
             Map.entry("V8__pause.sql", "e0cf2b66"),
             Map.entry("V9__archive.sql", "4412b2be"));
 

@@ -71,8 +71,18 @@ record DeadLetterCause(Kind kind, String explanation) {
 
     private static String lateness(String action, DeliveryAttempt attempt) {
         Late late = Objects.requireNonNull(attempt.late());
+        String tried = "the consumer tried to " + action + " after ";
+        if (attempt.end() == End.RELEASED_IN_CONSOLE) {
+            return tried + "it was released in the console";
+        }
+        if (attempt.end() == End.UNDELIVERED) {
+            return tried + "the server had released it, because the response seemed to be cut off";
+        }
+        if (late.at() < late.deadline()) {
+            return tried + "it had become a dead letter";
+        }
         return late.deadline() == DeliveryAttempt.UNKNOWN
-                ? "the consumer tried to " + action + " after the visibility timeout"
+                ? tried + "the visibility timeout"
                 : FailureTexts.late(
                         action,
                         late.at() - attempt.receivedAt(),

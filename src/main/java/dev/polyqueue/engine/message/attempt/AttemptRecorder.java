@@ -1,27 +1,21 @@
 package dev.polyqueue.engine.message.attempt;
 
-import dev.polyqueue.engine.message.Attempts;
-import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.attempt.AttemptRepository.Replacement;
 import dev.polyqueue.engine.message.attempt.AttemptRepository.Stored;
-import dev.polyqueue.engine.message.fifo.MessageGroupKey;
-import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.store.Settlement;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds late deletes, late extensions and functions' errors to their attempts, in the writer's transaction. It follows
- * a message into its dead-letter queue. A settlement that succeeds before the time in its receipt costs no statement.
+ * Adds late deletes, late extensions and functions' errors to their attempts, in the writer's transaction, which must
+ * have locked their message groups. A settlement that succeeds before the time in its receipt costs no statement.
  */
 @Component
 public class AttemptRecorder {
@@ -29,110 +23,95 @@ public class AttemptRecorder {
     /** Each further try means that the message has changed in the moment between two statements. */
     private static final int MAX_TRIES = 20;
 
-    /** Returns a message's new attempts, or nothing to leave them. See {@link Attempts#withLate} for the flag. */
-    @FunctionalInterface
-    private interface Amendment<T> {
-        Optional<Attempts> apply(T reason, Attempts attempts, boolean hasMoved);
-    }
-
     private final AttemptRepository repository;
     private final DeadLetterAddressRepository deadLetters;
-    private final MessageGroupRepository messageGroups;
 
-    AttemptRecorder(
-            AttemptRepository repository,
-            DeadLetterAddressRepository deadLetters,
-            MessageGroupRepository messageGroups) {
+    AttemptRecorder(AttemptRepository repository, DeadLetterAddressRepository deadLetters) {
         this.repository = repository;
         this.deadLetters = deadLetters;
-        this.messageGroups = messageGroups;
     }
 
     /**
      * Has settlements carried out, and records and marks those that are {@linkplain Settled#late late}. Most of them
      * are checked first, because they may delete the row or overwrite its timeout. A consumer that has shortened its
-     * timeout is noticed only if it is refused.
+     * timeout is noticed only if it is refused. Dead letters are left to {@link #amend}.
      */
     public List<Settled> settle(List<Settlement> settlements, Function<List<Settlement>, List<Settled>> carryOut) {
-        List<Settlement> late = recordIfLate(settlements.stream()
-                .filter(each -> each.canBeLate() && each.isPastReceipt())
-                .toList());
+        BitSet late = recordIfLate(settlements, i -> settlements.get(i).isPastReceipt());
         List<Settled> results = carryOut.apply(settlements);
-        late.addAll(recordIfLate(IntStream.range(0, results.size())
-                .filter(i -> results.get(i).outcome() != Settled.Outcome.DONE)
-                .mapToObj(settlements::get)
-                .filter(each -> each.canBeLate() && !each.isPastReceipt())
-                .toList()));
-        if (late.isEmpty()) {
-            return results;
-        }
-        Set<Settlement> marked = identitySet(late);
-        return IntStream.range(0, results.size())
-                .mapToObj(i -> results.get(i).withLate(marked.contains(settlements.get(i))))
+        late.or(recordIfLate(
+                settlements,
+                i -> !settlements.get(i).isPastReceipt() && results.get(i).outcome() != Settled.Outcome.DONE));
+        return late.isEmpty()
+                ? results
+                : IntStream.range(0, results.size())
+                        .mapToObj(i -> results.get(i).withLate(late.get(i)))
+                        .toList();
+    }
+
+    /** Returns the indexes of the late ones. */
+    private BitSet recordIfLate(List<Settlement> settlements, IntPredicate isSuspect) {
+        int[] suspects = IntStream.range(0, settlements.size())
+                .filter(i -> settlements.get(i).canBeLate() && isSuspect.test(i))
+                .toArray();
+        Written written = write(IntStream.of(suspects)
+                .mapToObj(i -> Amendment.ifLate(settlements.get(i)))
+                .toList());
+        BitSet late = new BitSet();
+        written.recorded.stream().forEach(i -> late.set(suspects[i]));
+        return late;
+    }
+
+    /**
+     * Records amendments, and returns their results in the same order. Those whose messages have become dead letters
+     * are only forwarded, because a job must not wait for another queue's locks.
+     */
+    public List<Amendment.Result> amend(List<Amendment> amendments) {
+        Written written = write(amendments);
+        Map<MessageAddress, MessageAddress> moves = deadLetters.find(written.missing.stream()
+                .mapToObj(amendments::get)
+                .filter(each -> !each.hasMoved())
+                .map(Amendment::address)
+                .toList());
+        return IntStream.range(0, amendments.size())
+                .mapToObj(i -> {
+                    Amendment each = amendments.get(i);
+                    MessageAddress target =
+                            written.missing.get(i) && !each.hasMoved() ? moves.get(each.address()) : null;
+                    return new Amendment.Result(
+                            written.recorded.get(i),
+                            target == null ? null : new Amendment(target, true, each.change()));
+                })
                 .toList();
     }
 
-    private List<Settlement> recordIfLate(List<Settlement> suspects) {
-        return amend(
-                suspects,
-                Settlement::receipt,
-                (each, attempts, hasMoved) -> attempts.withLate(each.receipt(), hasMoved, each.deletes(), each.now()));
-    }
+    /** The indexes of the amendments that have changed their messages, and of those that found none. */
+    private record Written(BitSet recorded, BitSet missing) {}
 
-    /** Records why a function failed to process the messages of these receives. */
-    public void recordFailure(List<Receipt> receipts, String error) {
-        var unused = amend(
-                receipts,
-                receipt -> receipt,
-                (receipt, attempts, hasMoved) -> attempts.withError(receipt, hasMoved, error));
-    }
-
-    /** Returns the reasons that have changed their messages' attempts. */
-    private <T> List<T> amend(List<T> reasons, Function<T, Receipt> receipt, Amendment<T> amendment) {
-        List<T> recorded = new ArrayList<>();
-        List<T> open = reasons;
+    private Written write(List<Amendment> amendments) {
+        Written written = new Written(new BitSet(), new BitSet());
+        List<Integer> open = IntStream.range(0, amendments.size()).boxed().toList();
         for (int tries = 0; tries < MAX_TRIES && !open.isEmpty(); tries++) {
-            List<Replacement<T>> replacements = prepare(open, receipt, amendment);
-            messageGroups.lock(replacements.stream()
-                    .map(Replacement::address)
-                    .filter(MessageAddress::isFifo)
-                    .map(each -> new MessageGroupKey(each.queueId(), each.consumerGroupId(), each.messageGroup()))
-                    .toList());
-            Set<T> done = identitySet(repository.replace(replacements));
-            recorded.addAll(done);
+            Map<MessageAddress, Stored> found = repository.read(
+                    open.stream().map(i -> amendments.get(i).address()).toList());
+            List<Replacement<Integer>> replacements = new ArrayList<>();
+            for (int i : open) {
+                Amendment each = amendments.get(i);
+                Stored stored = found.get(each.address());
+                if (stored == null) {
+                    written.missing.set(i);
+                } else {
+                    each.change()
+                            .apply(stored.attempts(), each.hasMoved())
+                            .ifPresent(after -> replacements.add(new Replacement<>(i, stored, after)));
+                }
+            }
+            repository.replace(replacements).forEach(written.recorded::set);
             open = replacements.stream()
                     .map(Replacement::reason)
-                    .filter(reason -> !done.contains(reason))
+                    .filter(i -> !written.recorded.get(i))
                     .toList();
         }
-        return recorded;
-    }
-
-    private <T> List<Replacement<T>> prepare(List<T> reasons, Function<T, Receipt> receipt, Amendment<T> amendment) {
-        List<MessageAddress> addresses =
-                reasons.stream().map(receipt).map(MessageAddress::of).toList();
-        Map<MessageAddress, Stored> inSource = repository.read(addresses);
-        Map<MessageAddress, MessageAddress> moves = deadLetters.find(
-                addresses.stream().filter(each -> !inSource.containsKey(each)).toList());
-        Map<MessageAddress, Stored> inTarget = repository.read(moves.values());
-        List<Replacement<T>> replacements = new ArrayList<>();
-        for (int i = 0; i < reasons.size(); i++) {
-            T reason = reasons.get(i);
-            MessageAddress target = moves.get(addresses.get(i));
-            Stored stored = target == null ? inSource.get(addresses.get(i)) : inTarget.get(target);
-            if (stored != null) {
-                amendment
-                        .apply(reason, stored.attempts(), target != null)
-                        .ifPresent(after -> replacements.add(new Replacement<>(reason, stored, after)));
-            }
-        }
-        return replacements;
-    }
-
-    /** Equal requests are still two requests, of which only the first is recorded. */
-    private static <T> Set<T> identitySet(List<T> elements) {
-        Set<T> set = Collections.newSetFromMap(new IdentityHashMap<>());
-        set.addAll(elements);
-        return set;
+        return written;
     }
 }

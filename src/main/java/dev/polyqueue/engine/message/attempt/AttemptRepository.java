@@ -23,27 +23,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class AttemptRepository {
 
-    /** Looks at the given position and then in {@code moved_delivery}, whose entry can be from before a redrive. */
     private static final String READ = MessageSql.expand("""
-            SELECT wanted.number, found.*
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                 WITH ORDINALITY AS wanted(queue_id, consumer_group_id, bucket, visible_at, id, number)
-            LEFT JOIN LATERAL (
-              SELECT bucket, visible_at FROM moved_delivery
-              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
-                AND consumer_group_id = wanted.consumer_group_id AND id = wanted.id
-              LIMIT 1) AS moved ON true
-            CROSS JOIN LATERAL (
-              SELECT stored.*
-              FROM unnest(ARRAY[wanted.bucket, moved.bucket], ARRAY[wanted.visible_at, moved.visible_at])
-                   AS place(bucket, visible_at)
-              CROSS JOIN LATERAL (
-                SELECT bucket, visible_at, attempts FROM delivery
-                WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
-                  AND consumer_group_id = wanted.consumer_group_id AND bucket = place.bucket
-                  AND visible_at = place.visible_at AND id = wanted.id
-                LIMIT 1) AS stored
-              LIMIT 1) AS found
+            SELECT wanted.number, found.bucket, found.visible_at, found.attempts FROM ${locatedDeliveries}
             """);
 
     private static final String READ_FIFO = MessageSql.expand("""

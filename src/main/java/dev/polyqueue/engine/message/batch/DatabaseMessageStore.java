@@ -14,7 +14,6 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.message.attempt.AttemptRecorder;
 import dev.polyqueue.engine.message.deadletter.move.DueDeadLetterService;
 import dev.polyqueue.engine.message.deadletter.move.UnconfirmedReceiveTracker;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
@@ -93,7 +92,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final ClockRegistry clocks;
     private final TakeBackService takeBacks;
     private final UnconfirmedReceiveTracker unconfirmed;
-    private final AttemptRecorder recorder;
+    private final AmendmentService amendments;
 
     DatabaseMessageStore(
             MessageWriter writer,
@@ -111,7 +110,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             ClockRegistry clocks,
             TakeBackService takeBacks,
             UnconfirmedReceiveTracker unconfirmed,
-            AttemptRecorder recorder) {
+            AmendmentService amendments) {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
@@ -127,7 +126,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.clocks = clocks;
         this.takeBacks = takeBacks;
         this.unconfirmed = unconfirmed;
-        this.recorder = recorder;
+        this.amendments = amendments;
     }
 
     @Override
@@ -244,7 +243,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     @Override
     public CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
-        return writer.submit(new SettleJob(queue, receipts, null, rule, onCommit));
+        return settle(queue, new SettleJob(queue, receipts, null, rule, onCommit));
     }
 
     @Override
@@ -254,15 +253,16 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             return takeBacks.submit(new TakeBack(queue, changes, rule, onCommit));
         }
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
-        return writer.submit(new SettleJob(queue, receipts, changes, rule, onCommit));
+        return settle(queue, new SettleJob(queue, receipts, changes, rule, onCommit));
+    }
+
+    private CompletableFuture<List<Settled>> settle(Queue queue, SettleJob job) {
+        return writer.submit(job).thenCompose(results -> amendments.followDeadLetters(queue, job, results));
     }
 
     @Override
     public CompletableFuture<?> recordFailure(Queue queue, List<Receipt> receipts, String error) {
-        return writer.submit(new CallbackJob<>(queue.id(), job -> {
-            recorder.recordFailure(receipts, error);
-            return true;
-        }));
+        return amendments.recordFailure(receipts, error);
     }
 
     @Override

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -91,7 +92,8 @@ class MessageBatchService {
 
     /**
      * Runs the jobs and sets their results, in this order: joint writes, sends, visibility changes, deletions,
-     * confirmations, claims. Jobs of one kind share their statements. Owed take-backs join the visibility changes.
+     * amendments, confirmations, claims. Jobs of one kind share their statements. Owed take-backs join the visibility
+     * changes.
      *
      * <p>Claims come last, so that they find what the batch has made visible, and so that the transaction waits for no
      * lock while it holds theirs.
@@ -103,9 +105,12 @@ class MessageBatchService {
         List<ClaimJob> claims = batch.jobs(ClaimJob.class);
         List<ConfirmJob> confirms = batch.jobs(ConfirmJob.class);
         List<Confirmation> inFifoQueues = confirmations(confirms, true);
-        List<MessageGroupKey> toLock = Stream.concat(
+        List<AmendJob> amends = batch.jobs(AmendJob.class);
+        List<MessageGroupKey> toLock = Stream.of(
                         claims.stream().flatMap(ClaimJob::takeTurn),
+                        amends.stream().flatMap(AmendJob::messageGroups),
                         inFifoQueues.stream().map(each -> MessageGroupKey.of(each.receipt())))
+                .flatMap(keys -> keys)
                 .toList();
         List<SettleJob> settles = new ArrayList<>(owed.prepareFor(batch.jobs()));
         settles.addAll(batch.jobs(SettleJob.class));
@@ -114,7 +119,7 @@ class MessageBatchService {
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
-        write(sends, settles, toLock);
+        write(sends, settles, amends, toLock);
         if (!confirms.isEmpty()) {
             Set<Long> skipped = standard.confirm(confirmations(confirms, false));
             fifo.confirm(inFifoQueues);
@@ -130,7 +135,8 @@ class MessageBatchService {
     }
 
     /** @param toLock the message groups that later steps need, which are locked together with those of this one */
-    private void write(List<SendJob> sends, List<SettleJob> settles, List<MessageGroupKey> toLock) {
+    private void write(
+            List<SendJob> sends, List<SettleJob> settles, List<AmendJob> amends, List<MessageGroupKey> toLock) {
         if (!sends.isEmpty()) {
             disk.require(sends.stream().mapToLong(SendJob::bytes).sum());
         }
@@ -142,18 +148,31 @@ class MessageBatchService {
                         filter(messages, message -> !message.queue().isFifo()),
                         filter(settles, job -> !job.isFifo()))
                 .iterator();
+        amend(filter(amends, job -> !job.isFifo()));
         Iterator<SentMessage> toFifo = writeFifo(
                         filter(queues, Queue::isFifo),
                         filter(messages, message -> message.queue().isFifo()),
                         filter(settles, SettleJob::isFifo),
                         toLock)
                 .iterator();
+        amend(filter(amends, AmendJob::isFifo));
         for (SendJob job : sends) {
             List<SentMessage> sent = new ArrayList<>(job.messages.size());
             if (!job.refused) {
                 job.messages.forEach(message -> sent.add((message.queue().isFifo() ? toFifo : toStandard).next()));
             }
             job.setResult(sent);
+        }
+    }
+
+    private void amend(List<AmendJob> jobs) {
+        if (!jobs.isEmpty()) {
+            distribute(
+                    attempts.amend(jobs.stream()
+                            .flatMap(job -> job.amendments.stream())
+                            .toList()),
+                    jobs,
+                    AmendJob::rows);
         }
     }
 
@@ -307,9 +326,14 @@ class MessageBatchService {
 
     /** Gives each job its part of the results. */
     private static void distribute(List<Settled> results, List<SettleJob> jobs) {
+        distribute(results, jobs, SettleJob::rows);
+    }
+
+    private static <R, J extends MessageJob<List<R>>> void distribute(
+            List<R> results, List<J> jobs, ToIntFunction<J> rows) {
         int from = 0;
-        for (SettleJob job : jobs) {
-            int to = from + job.rows();
+        for (J job : jobs) {
+            int to = from + rows.applyAsInt(job);
             job.setResult(results.subList(from, to));
             from = to;
         }

@@ -169,9 +169,9 @@ public class FifoDeliveryRepository {
                 change_id = :changeId, unconfirmed = false, attempts = ${attemptsAfter(key)}
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
                         :receives::int4[], :visibleAt::int8[], :hiddenAfter::int8[], :hiddenUntil::int8[],
-                        :takesBack::bool[], :attemptChange::bytea[])
+                        :takesBack::bool[], :receives::int4[], :attemptChange::bytea[])
                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, hidden_after,
-                        hidden_until, takes_back, attempt_change)
+                        hidden_until, takes_back, attempt, attempt_change)
             WHERE ${fifoMessageIsAt(key)}
               AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
               AND key.visible_at IN (${anyTime}, message.visible_at)

@@ -327,8 +327,8 @@ public class MessageGroupRepository {
     /**
      * Locks message groups, whether they exist or not. It first locks their consumer groups, which also blocks a purge.
      *
-     * <p>A batch does this once for all its sends and deletions, and its claims wait for no lock. Transactions that
-     * lock in another order, such as redrives, can deadlock with it until the lock timeout.
+     * <p>A batch does this once for all its sends, settlements and amendments, and its claims wait for no lock.
+     * Transactions that lock in another order, such as redrives, can deadlock with it until the lock timeout.
      */
     public void lock(Collection<MessageGroupKey> messageGroups) {
         lock(List.of(), messageGroups);

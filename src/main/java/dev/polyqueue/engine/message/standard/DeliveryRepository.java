@@ -208,9 +208,10 @@ public class DeliveryRepository {
                 first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END,
                 change_id = :changeId, unconfirmed = false, attempts = ${attemptsAfter(key)}
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
-                        :id::int8[], :receives::int4[], :hiddenUntil::int8[], :takesBack::bool[], :attemptChange::bytea[])
+                        :id::int8[], :receives::int4[], :hiddenUntil::int8[], :takesBack::bool[],
+                        :attempt::int4[], :attemptChange::bytea[])
                  AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until, takes_back,
-                        attempt_change)
+                        attempt, attempt_change)
             WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
@@ -256,20 +257,8 @@ public class DeliveryRepository {
 
     /** Finds deliveries at the positions that {@link #RECORD_MOVED} has stored, or else at the given ones. */
     private static final String LOCATE = MessageSql.expand("""
-            SELECT found.*
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                 AS wanted(queue_id, consumer_group_id, bucket, visible_at, id)
-            LEFT JOIN LATERAL (
-              SELECT bucket, visible_at FROM moved_delivery
-              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
-                AND consumer_group_id = wanted.consumer_group_id AND id = wanted.id
-              LIMIT 1) AS moved ON true
-            CROSS JOIN LATERAL (
-              SELECT queue_id, consumer_group_id, bucket, visible_at, id, receive_count FROM delivery
-              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
-                AND consumer_group_id = wanted.consumer_group_id AND bucket = coalesce(moved.bucket, wanted.bucket)
-                AND visible_at = coalesce(moved.visible_at, wanted.visible_at) AND id = wanted.id
-              LIMIT 1) AS found
+            SELECT found.queue_id, found.consumer_group_id, found.bucket, found.visible_at, found.id, found.receive_count
+            FROM ${locatedDeliveries}
             """);
 
     /** Locks the deliveries at the given positions, and waits for them if necessary. */
@@ -598,6 +587,9 @@ public class DeliveryRepository {
                     .param(
                             "takesBack",
                             booleans(part.rows(), key -> change.apply(key).takesBackReceive()))
+                    .param(
+                            "attempt",
+                            ints(part.rows(), key -> change.apply(key).receipt().receiveCount()))
                     .param(
                             "attemptChange",
                             bytes(part.rows(), change.andThen(each -> each.attemptChange(each.hiddenUntil()))))

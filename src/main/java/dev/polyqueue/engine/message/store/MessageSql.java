@@ -71,6 +71,31 @@ public final class MessageSql {
               FOR UPDATE OF delivery SKIP LOCKED))""";
 
     /**
+     * <code>${locatedDeliveries}</code>: joins each position in the array parameters, {@code wanted}, with its
+     * delivery, {@code found}. It looks where {@code moved_delivery} points, and then at the given position, because
+     * that entry can be missing or from before a redrive.
+     */
+    private static final String LOCATED_DELIVERIES = """
+            unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+              WITH ORDINALITY AS wanted(queue_id, consumer_group_id, bucket, visible_at, id, number)
+            LEFT JOIN LATERAL (
+              SELECT bucket, visible_at FROM moved_delivery
+              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
+                AND consumer_group_id = wanted.consumer_group_id AND id = wanted.id
+              LIMIT 1) AS moved ON true
+            CROSS JOIN LATERAL (
+              SELECT stored.*
+              FROM unnest(ARRAY[moved.bucket, wanted.bucket], ARRAY[moved.visible_at, wanted.visible_at])
+                   AS place(bucket, visible_at)
+              CROSS JOIN LATERAL (
+                SELECT queue_id, consumer_group_id, bucket, visible_at, id, receive_count, attempts FROM delivery
+                WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
+                  AND consumer_group_id = wanted.consumer_group_id AND bucket = place.bucket
+                  AND visible_at = place.visible_at AND id = wanted.id
+                LIMIT 1) AS stored
+              LIMIT 1) AS found""";
+
+    /**
      * Lists the buckets from {@code span.low} to {@code span.high} that have a delivery. The argument is the condition
      * that selects the consumer group.
      *
@@ -133,18 +158,19 @@ public final class MessageSql {
             "substring(attempts FROM " + PackedAttempts.NUMBER_POSITION + " FOR 4) = int4send(receive_count)";
 
     /** <code>${changedAttempts(bytes)}</code>: the attempts after a {@linkplain PackedAttempts#change change}. */
-    private static final String CHANGED_ATTEMPTS =
-            "overlay(attempts PLACING %s FROM " + PackedAttempts.CHANGE_POSITION + ")";
+    private static final String CHANGED_ATTEMPTS = "overlay(attempts PLACING %s FROM ${changePosition})";
 
     /**
      * <code>${attemptsAfter(key)}</code>: the attempts after the visibility change in a row of {@code key}. A take-back
-     * removes the newest entry, which begins with its length.
+     * removes the newest entry, which begins with its length. An earlier receive's receipt changes only the timeout,
+     * because it says nothing about the current consumer.
      */
     private static final String ATTEMPTS_AFTER = """
             CASE WHEN (${hasCurrentAttempt}) IS NOT TRUE THEN attempts
                  WHEN %s.takes_back
                    THEN nullif(substring(attempts FROM 256 * get_byte(attempts, 0) + get_byte(attempts, 1) + 1), '')
-                 ELSE ${changedAttempts(%s.attempt_change)} END""";
+                 WHEN receive_count = %s.attempt THEN ${changedAttempts(%s.attempt_change)}
+                 ELSE overlay(attempts PLACING substring(%s.attempt_change FOR ${timeoutBytes}) FROM ${changePosition}) END""";
 
     private static final SqlFragments FRAGMENTS = CitusSql.FRAGMENTS.with(Map.ofEntries(
             entry("defaultBucket", Buckets.DEFAULT),
@@ -163,6 +189,7 @@ public final class MessageSql {
             entry("lastReceived", LAST_RECEIVED),
             entry("bytesOf", BYTES_OF),
             entry("deliveryIsAt", DELIVERY_IS_AT),
+            entry("locatedDeliveries", LOCATED_DELIVERIES),
             entry("lockedAtPositions", LOCKED_AT_POSITIONS),
             entry("fifoMessageIsAt", FIFO_MESSAGE_IS_AT),
             entry(
@@ -172,6 +199,8 @@ public final class MessageSql {
                             .collect(joining(", "))),
             entry("ifDeadLetterQueue", IF_DEAD_LETTER_QUEUE),
             entry("hasCurrentAttempt", HAS_CURRENT_ATTEMPT),
+            entry("changePosition", PackedAttempts.CHANGE_POSITION),
+            entry("timeoutBytes", PackedAttempts.TIMEOUT_BYTES),
             entry("changedAttempts", CHANGED_ATTEMPTS),
             entry("attemptsAfter", ATTEMPTS_AFTER),
             entry("deadLetterAfter", DEAD_LETTER_AFTER),

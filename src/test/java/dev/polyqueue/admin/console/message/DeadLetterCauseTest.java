@@ -64,6 +64,21 @@ class DeadLetterCauseTest {
                 .isEqualTo("The consumer tried to delete it after the visibility timeout.");
     }
 
+    @Test
+    void aTimeoutThatTheConsumerDidNotMissIsNotBlamed() {
+        assertThat(explanation(attempt(1, End.RELEASED_IN_CONSOLE, DELETE, null)))
+                .isEqualTo("The consumer tried to delete it after it was released in the console.");
+        assertThat(explanation(attempt(1, End.UNDELIVERED, DELETE, null))).contains("the server had released it");
+        assertThat(explanation(attempt(1, End.NONE, new Late(true, 5, 2_001), null)))
+                .endsWith("after it had become a dead letter.");
+    }
+
+    private static String explanation(DeliveryAttempt failed) {
+        return cause(Attempts.NONE.plus(failed).deadLettered(1), "orders")
+                .orElseThrow()
+                .explanation();
+    }
+
     private static DeliveryAttempt attempt(int number, End end, @Nullable Late late, @Nullable String error) {
         return new DeliveryAttempt(number, 1, "key", 2_001, end, 1, late, error);
     }
