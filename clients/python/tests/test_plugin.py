@@ -107,7 +107,7 @@ def test_a_forked_test_takes_no_response_from_its_parent(project):
         """)
     project.makepyfile("""
         def test_before(polyqueue): pass
-        def test_forked(polyqueue): pass
+        def test_forked(): pass
         def test_after(polyqueue): pass
         """)
 
