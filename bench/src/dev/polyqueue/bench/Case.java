@@ -107,6 +107,11 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     Unit.MILLISECONDS,
                     Kind.POLYQUEUE,
                     on -> Invocations.latency(on, LoopPoller::new)),
+            archiving("cycle", SQS, 1, 0),
+            archiving("tens", SQS, 10, 0),
+            archiving("fifo", new SqsApi(true), 1, 100),
+            archived("archived", "Ten million archived", false),
+            archived("archived-expiring", "Ten million archived, and expiring", true),
             backlog("delayed", "A million delayed", SQS, () -> Backlog.delayed(MILLION)),
             backlog("in-flight", "100,000 in flight", SQS, () -> Backlog.inFlight(100_000)));
 
@@ -119,6 +124,22 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
 
     private static Case backlog(String name, String title, Api api, Supplier<Backlog> backlog) {
         return rate(name, title, Kind.BACKLOG, on -> new Cycle(Queues.create(on, api, 1), 1, 0, backlog.get()));
+    }
+
+    private static Case archiving(String name, Api api, int batch, int messageGroups) {
+        return rate(
+                name + "-archive",
+                "With an archive: " + name,
+                Kind.POLYQUEUE,
+                on -> new Cycle(Archives.empty(on, api), batch, messageGroups, Backlog.none()));
+    }
+
+    private static Case archived(String name, String title, boolean expiring) {
+        return rate(
+                name,
+                title,
+                Kind.BACKLOG,
+                on -> new Cycle(Archives.filled(on, SQS, 10 * MILLION, expiring), 1, 0, Backlog.none()));
     }
 
     private static Case channelGet(String name, String title, boolean filtered, int busyChannels) {
