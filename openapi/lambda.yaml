@@ -252,7 +252,8 @@ paths:
       tags: [Functions]
       summary: Add a permission (accepted but ignored)
       description: >-
-        Topics and queues do not need permission to invoke a function.
+        Topics and queues need no permission to invoke a function. The exception is a subscription that a template
+        declares with its function, and only a template can give it the permission.
       requestBody:
         required: true
         content:

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Says how a change can lose messages. */
 public final class Losses {
 
+    /** The key of the endpoints that a template's subscription could not reach on AWS. */
+    public static final String UNREACHABLE = "unreachable endpoints";
+
     private static final String FILTERED = "messages that do not match the filter are dropped";
 
     private Losses() {}
@@ -37,6 +40,7 @@ public final class Losses {
             case "MaximumMessageSize" ->
                 !isTopic && isLower(change) ? "larger messages from a topic cannot be delivered" : null;
             case "Policy" -> isTopic ? null : "messages from a topic that the policy does not admit are not delivered";
+            case UNREACHABLE -> isRemoved ? null : "an endpoint that AWS could not reach gets no messages";
             default -> null;
         };
         return Optional.ofNullable(loss);

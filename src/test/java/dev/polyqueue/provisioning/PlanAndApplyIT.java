@@ -351,6 +351,22 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     @Test
+    void aPlanMarksASubscriptionThatAwsCouldNoLongerServe() {
+        String template = """
+                Resources:
+                  Q: {Type: AWS::SQS::Queue, Properties: {KmsMasterKeyId: alias/%s}}
+                  T: {Type: AWS::SNS::Topic, Properties: {Subscription: [{Protocol: sqs, Endpoint: !GetAtt Q.Arn}]}}
+                """;
+        run(0, "apply", "app=" + clientFile(template.formatted("shop")), "--yes");
+
+        assertThat(run(0, "apply", "app=" + clientFile(template.formatted("aws/sqs")), "--yes"))
+                .contains("CAN LOSE MESSAGES: an endpoint that AWS could not reach");
+        assertThat(run(0, "plan", "app=" + clientFile(template.formatted("shop"))))
+                .contains("unreachable endpoints")
+                .doesNotContain("LOSE");
+    }
+
+    @Test
     void aPlanDoesNotRevealTheServersTemplateParameters() {
         Path template = clientFile("""
                 Parameters: {X: {Type: String, Default: plain}}

@@ -108,6 +108,14 @@ class BlockedEndpointsIT {
     }
 
     @Test
+    void aQueueGetsMessagesIfAMacroMayReplaceItsKey() {
+        declare(QUEUE.formatted(MANAGED_KEY).replace("Transform: [", "Transform: [Keys, "));
+        publish();
+
+        assertThat(tools.receive("Orders")).hasSize(1);
+    }
+
+    @Test
     void aQueueGetsMessagesOnceItsKeyIsReplaced() {
         declare(QUEUE.formatted(MANAGED_KEY));
         tools.sqs.setQueueAttributes(

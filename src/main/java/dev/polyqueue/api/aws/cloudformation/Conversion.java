@@ -65,6 +65,9 @@ record Conversion(Application application, Exports exports, Findings findings) {
         List<Part> distinct = new RepeatedSubscriptions(translation).removeFrom(parts);
         Value queueFile = new QueueFileWriter(translation, findings).write(file, distinct);
         Set<BlockedRoute> blocked = new HashSet<>(new EncryptedQueues(translation, findings).blockedRoutes(parts));
+        if (templates.stream().anyMatch(each -> each.usesMacro())) {
+            blocked.clear(); // a macro may replace the key, so it only gets a warning
+        }
         blocked.addAll(
                 new InvokePermissions(application, exports, functions.byName()).blockedRoutes(parts, loaded, findings));
         warnOfUnknownKeys(file, givenKeys);

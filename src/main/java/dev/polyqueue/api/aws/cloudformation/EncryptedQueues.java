@@ -34,7 +34,8 @@ record EncryptedQueues(Translation translation, Findings findings) {
                         findings.warn(
                                 at,
                                 "on AWS, the topic " + topic + " could not deliver, because "
-                                        + ManagedKey.refusal(queue));
+                                        + ManagedKey.refusal(queue)
+                                        + ". If the key is a parameter's default, supply the value that you deploy with");
                     });
         }
         return blocked;

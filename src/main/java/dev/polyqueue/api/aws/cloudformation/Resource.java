@@ -6,6 +6,7 @@ import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +98,12 @@ record Resource(Template template, String id, String type, Location location, Va
     private static boolean replaces(@Nullable Value own, @Nullable Value global) {
         return own != null
                 && global != null
-                && (!Resolver.isPlainMapping(own)
-                        || !Resolver.isPlainMapping(global)
-                        || replaces(own.at("Variables"), global.at("Variables")));
+                && (!isMerged(own) || !isMerged(global) || replaces(own.at("Variables"), global.at("Variables")));
+    }
+
+    /** An included file has become a plain mapping before SAM sees it. */
+    private static boolean isMerged(Value value) {
+        return Resolver.isPlainMapping(Objects.requireNonNull(Macros.without(value)));
     }
 
     /** Whether the resource has no condition, or a true one. */

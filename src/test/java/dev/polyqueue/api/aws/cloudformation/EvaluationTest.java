@@ -307,6 +307,15 @@ class EvaluationTest {
     }
 
     @Test
+    void globalsAreMergedWithVariablesThatAreIncluded() {
+        String included = "{Fn::Transform: {Name: AWS::Include, Parameters: {Location: 's3://b/k'}}}";
+        String template = "Globals: {Function: {Environment: {Variables: {A: a}}}}\n" + BASE
+                + function("F", "{Environment: {Variables: " + included + "}}");
+
+        assertThat(load(SAM + template).resources().get(0).environment()).containsKey("A");
+    }
+
+    @Test
     void globalsMayBeComputed() {
         String globals = "Globals: {Function: !If [Live, {Timeout: 20}, {Timeout: 9}]}\n";
 

@@ -26,6 +26,7 @@ import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.FileCheck;
+import dev.polyqueue.provisioning.Losses;
 import dev.polyqueue.provisioning.SubscriptionReconciler;
 import dev.polyqueue.provisioning.TemplateConverter.BlockedRoute;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
@@ -70,9 +71,6 @@ record DeclaredSubscription(
     /** The key of {@link #access} among the declared values. */
     private static final String ACCESS = "whether its queues need a policy";
 
-    /** The key of {@link #blocked} among the declared values. */
-    private static final String BLOCKED = "whether AWS would deliver its messages";
-
     /** A digest, because an endpoint may contain a password. */
     private static String name(String protocol, String endpoint) {
         return DeclaredValues.digest(List.of(protocol, endpoint));
@@ -111,7 +109,7 @@ record DeclaredSubscription(
         attributes.forEach((name, text) -> values.put(name, DeclaredPolicies.parseIfPolicy(name, text)));
         values.put(ACCESS, access.names());
         if (!blocked.isEmpty()) {
-            values.put(BLOCKED, blocked);
+            values.put(Losses.UNREACHABLE, blocked);
         }
         return values;
     }
@@ -223,8 +221,9 @@ record DeclaredSubscription(
                 && !access.applyTo(existing.definition()).equals(existing.definition())) {
             differences.add(Difference.in(ACCESS));
         }
-        if (!EndpointBlocklist.assign(existing.definition(), blocked).equals(existing.definition())) {
-            differences.add(Difference.in(BLOCKED));
+        List<String> blockedBefore = EndpointBlocklist.of(existing.definition());
+        if (!blockedBefore.equals(blocked)) {
+            differences.add(Difference.between(Losses.UNREACHABLE, blockedBefore, blocked));
         }
         return differences;
     }

@@ -37,7 +37,11 @@ public class EndpointBlocklist {
 
     /** Whether an endpoint gets no messages. A lenient server without keys delivers them anyway. */
     public boolean contains(Subscription subscription, String arn) {
-        String arns = subscription.definition().attributes().get(ATTRIBUTE);
-        return arns != null && List.of(arns.split(SEPARATOR)).contains(arn) && (keys.areRequired() || !lenient);
+        return of(subscription.definition()).contains(arn) && (keys.areRequired() || !lenient);
+    }
+
+    public static List<String> of(Definition subscription) {
+        String arns = subscription.attributes().get(ATTRIBUTE);
+        return arns == null ? List.of() : List.of(arns.split(SEPARATOR));
     }
 }
