@@ -1453,7 +1453,7 @@ paths:
       description: |-
         Selects them like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
 
-        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while its last replay is still in the queue.
+        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while its last replay is still in the queue. Messages that were removed in the console need `outcome=removed`.
       operationId: createTask
       parameters:
       - name: queue
@@ -3871,6 +3871,14 @@ components:
           type: string
           format: date-time
           description: "Messages that finished until this time were deleted early, to make room; absent if none were that would still be kept"
+        droppedFrom:
+          type: string
+          format: date-time
+          description: "Some messages that finished from this time were not archived, because the disk was too full; absent if there are none that would still be kept"
+        droppedUntil:
+          type: string
+          format: date-time
+          description: When the last of those finished
       required:
       - bytes
       - messages

@@ -24,8 +24,6 @@ CREATE TABLE archived_message (
     sequence          bigint  NOT NULL,             -- 0 in a standard queue
     queue_id          bigint  NOT NULL,
     first_received_at bigint,
-    replayed_at       bigint,                       -- when its latest replay was sent
-    replay_key        bigint,                       -- that replay's ID, or in a FIFO queue its sequence number
     archive_id        integer NOT NULL,
     bucket            integer NOT NULL,             -- the one that it was sent to
     receive_count     integer NOT NULL,
@@ -51,11 +49,25 @@ CREATE TABLE archive_usage (
     bytes         bigint  NOT NULL,
     period_ms     bigint  NOT NULL,                 -- still applies to the messages after the archive is turned off
     evicted_until bigint  NOT NULL,                 -- the last finished_at that was deleted to make room, or 0
+    dropped_from  bigint  NOT NULL,                 -- when the first and the last message finished that a full disk
+    dropped_until bigint  NOT NULL,                 -- kept out of the archive, or 0
     archive_id    integer NOT NULL,
     PRIMARY KEY (queue_id, archive_id, entry)
 ) WITH (autovacuum_vacuum_threshold = 2000, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0,
         vacuum_truncate = off);
 
 -- Reserves a page, so that archived messages can be deleted on a full disk.
-INSERT INTO archive_usage VALUES (0, 0, 0, 0, 0, 0, 0);
+INSERT INTO archive_usage VALUES (0, 0, 0, 0, 0, 0, 0, 0, 0);
 DELETE FROM archive_usage WHERE queue_id = 0;
+
+-- The latest replay of a message, or of any of its replays. It outlives the archived rows, which leave one by one.
+CREATE TABLE latest_replay (
+    queue_id          bigint  NOT NULL,
+    origin_id         bigint  NOT NULL,             -- the ID of the message that was sent first
+    replay_key        bigint  NOT NULL,             -- the replay's ID, or in a FIFO queue its sequence number
+    sent_at           bigint  NOT NULL,
+    recorded_at       bigint  NOT NULL,             -- by the service's clock
+    consumer_group_id integer NOT NULL,
+    PRIMARY KEY (consumer_group_id, origin_id, queue_id)
+);
+CREATE INDEX latest_replay_age ON latest_replay (recorded_at);

@@ -62,6 +62,17 @@ export function archiveNotices({ archive }, group) {
           ' were deleted early, because the archives reached their size limit or the disk ran short.',
         ),
       ),
+    own?.droppedUntil &&
+      p(
+        { class: 'notice' },
+        span(
+          'Some messages that finished between ',
+          when(own.droppedFrom, new Date(own.droppedFrom).toLocaleString()),
+          ' and ',
+          when(own.droppedUntil, new Date(own.droppedUntil).toLocaleString()),
+          ' were not archived, because the disk was nearly full.',
+        ),
+      ),
     archive.suspended &&
       p({ class: 'notice' }, 'The disk is nearly full, so finished messages are not being archived.'),
   ];

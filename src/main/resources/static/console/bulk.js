@@ -101,7 +101,7 @@ async function repeatWarning(api, criteria, keys) {
 const disabledWarning = ({ enabled, deadLettersOf, displayName }) =>
   enabled || deadLettersOf ? '' : `${displayName} is disabled, so its consumers get nothing until you enable it.`;
 
-/** Sorts archived messages by the last part of their keys, which is their order of sending. */
+/** Sorts archived messages by the fourth part of their keys, which is their order of sending. */
 const bySending = (/** @type {Message} */ one, /** @type {Message} */ other) =>
   Number(BigInt(one.key.split('.')[3]) - BigInt(other.key.split('.')[3]));
 
@@ -192,7 +192,8 @@ export function actOnAll(place, action, criteria, what, asOf) {
       : changed === 1
         ? `1 message is ${inFlight}, and is left to its consumer.`
         : `${messages(changed)} are ${inFlight}, and are left to their consumers.`;
-    const scope = `messages${what || ' in the queue'}`;
+    const spared = isReplay && !criteria.outcome ? ', except those that were removed in the console' : '';
+    const scope = `messages${what || ' in the queue'}${spared}`;
     const applies = changed > 0 ? `${left} This applies to all other ${scope}.` : `This applies to all ${scope}.`;
     const nothing = changed > 0 ? left : `There are no messages${what}.`;
     return {

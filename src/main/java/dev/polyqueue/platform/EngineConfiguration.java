@@ -2,6 +2,7 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.archive.ArchiveGapRecorder;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.SteadyClock;
@@ -36,8 +37,8 @@ class EngineConfiguration {
     }
 
     @Bean
-    ArchivePolicy archivePolicy(ArchiveSettings settings, DiskSpace disk) {
-        return new ArchivePolicy(settings.period(), settings.maxSize().toBytes(), disk);
+    ArchivePolicy archivePolicy(ArchiveSettings settings, DiskSpace disk, ArchiveGapRecorder gaps) {
+        return new ArchivePolicy(settings.period(), settings.maxSize().toBytes(), disk, gaps);
     }
 
     @Bean

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param removed the keys that return to their defaults
  * @param basis what the declaration was compared with
  * @param sparesMessages whether a queue has messages that nobody has decided to give up for a shorter retention
+ * @param sparesArchive the same for its archived messages, under a declared definition
  */
-public record Edits(Set<String> changed, Set<String> removed, Basis basis, Predicate<Queue> sparesMessages) {
+public record Edits(
+        Set<String> changed,
+        Set<String> removed,
+        Basis basis,
+        Predicate<Queue> sparesMessages,
+        BiPredicate<Queue, QueueDefinition> sparesArchive) {
 
     private static final String TAG = "tag ";
 
@@ -39,7 +46,7 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, Predi
 
     /** Selects all declared values and nothing else, to compare an object with its declaration. */
     public static Edits all(Declared declared) {
-        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, _ -> false);
+        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, _ -> false, (_, _) -> false);
     }
 
     /** The key of a tag, for an API in which declared tags are added to the others. */
@@ -103,9 +110,16 @@ public record Edits(Set<String> changed, Set<String> removed, Basis basis, Predi
      */
     public Edits keepingMessages(String key, Queue present, QueueDefinition declared) {
         boolean shortens = touches(key) && Losses.shortens(present, declared);
-        return shortens && (removed.contains(key) || sparesMessages.test(present))
-                ? new Edits(without(changed, key), without(removed, key), basis, sparesMessages)
-                : this;
+        return shortens && (removed.contains(key) || sparesMessages.test(present)) ? without(key) : this;
+    }
+
+    /** Like {@link #keepingMessages}, for the archive's period. */
+    public Edits keepingArchive(Queue present, QueueDefinition declared) {
+        return touches(ArchivePeriod.KEY) && sparesArchive.test(present, declared) ? without(ArchivePeriod.KEY) : this;
+    }
+
+    private Edits without(String key) {
+        return new Edits(without(changed, key), without(removed, key), basis, sparesMessages, sparesArchive);
     }
 
     private static Set<String> without(Set<String> keys, String key) {

@@ -3,6 +3,7 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.engine.applied.AppliedFileService;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
@@ -38,6 +39,7 @@ final class FileApplier {
     private final FileChanges changes;
     private final FileCheck check;
     private final Map<Long, Boolean> hasMessagesById = new HashMap<>();
+    private final Map<Long, Boolean> losesArchivedById = new HashMap<>();
     private boolean isAtomic;
 
     /** @param occasion null to apply all of the files and record nothing */
@@ -62,7 +64,8 @@ final class FileApplier {
                         records().all().stream().map(FileRecord::of).toList(),
                         occasion,
                         id -> titleOf(id).isPresent(),
-                        this::hasMessages);
+                        this::hasMessages,
+                        this::losesArchived);
         this.check = FileCheck.run(contents.declarations(), engine, changes);
         checkLeftoverTriggers();
     }
@@ -80,6 +83,12 @@ final class FileApplier {
     /** A transaction cannot count, so it goes by the plan before it, and spares a queue that the plan has not seen. */
     private boolean hasMessages(Queue queue) {
         return hasMessagesById.computeIfAbsent(queue.id(), _ -> isAtomic || Losses.count(queue, engine) > 0);
+    }
+
+    /** Goes by the plan too. */
+    private boolean losesArchived(Queue queue, QueueDefinition declared) {
+        return losesArchivedById.computeIfAbsent(
+                queue.id(), _ -> isAtomic || Losses.ofArchive(queue, declared, engine) != null);
     }
 
     /** A subscription that stays only gets copies, but a trigger that stays would compete with its successor. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Edits.Basis;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,7 +36,8 @@ public final class FileChanges {
             List.of(),
             Occasion.COMMAND,
             _ -> false,
-            _ -> false);
+            _ -> false,
+            (_, _) -> false);
 
     /** Stands for a value that an unfinished run or another file may have changed. It equals no digest. */
     static final String UNKNOWN = "";
@@ -43,6 +46,7 @@ public final class FileChanges {
     private final List<Declared> declared;
     private final Predicate<DeclarationId> exists;
     private final Predicate<Queue> hasMessages;
+    private final BiPredicate<Queue, QueueDefinition> losesArchived;
     private final Function<String, Source> sourceOf;
     private final List<Match> all;
 
@@ -69,6 +73,7 @@ public final class FileChanges {
     /**
      * @param records with the most recently applied file first
      * @param exists tells whether a subscription or trigger exists
+     * @param losesArchived tells whether a definition would delete a queue's archived messages earlier
      */
     FileChanges(
             GivenFiles given,
@@ -76,11 +81,13 @@ public final class FileChanges {
             List<FileRecord> records,
             Occasion occasion,
             Predicate<DeclarationId> exists,
-            Predicate<Queue> hasMessages) {
+            Predicate<Queue> hasMessages,
+            BiPredicate<Queue, QueueDefinition> losesArchived) {
         this.occasion = occasion;
         this.declared = declared;
         this.exists = exists;
         this.hasMessages = hasMessages;
+        this.losesArchived = losesArchived;
         this.sourceOf = given.sourceFinder();
         this.all = new RecordFinder(LoadedFile.allOf(given, declared), records, occasion, exists).matchAll();
         this.files = all.stream().filter(match -> match.outdated() == null).toList();
@@ -257,7 +264,7 @@ public final class FileChanges {
     /** What has changed in a declaration, even if it has moved from one file to another. */
     public Edits editsOf(Declared declared) {
         if (!isRecorded()) {
-            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, _ -> false);
+            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, _ -> false, (_, _) -> false);
         }
         DeclarationId id = declared.id();
         boolean isFirst = isFirst(id);
@@ -276,7 +283,13 @@ public final class FileChanges {
         removed.removeAll(keptKeys(id).keySet());
         boolean hasReturned = returned.stream().anyMatch(file -> file.declares(id));
         Basis basis = known.isEmpty() ? Basis.NOTHING : isFirst ? Basis.OTHER_FILE : Basis.OWN_FILE;
-        return new Edits(changed, removed, basis, isFirst || hasReturned ? hasMessages : _ -> false);
+        boolean isUndecided = isFirst || hasReturned;
+        return new Edits(
+                changed,
+                removed,
+                basis,
+                isUndecided ? hasMessages : _ -> false,
+                isUndecided || removed.contains(ArchivePeriod.KEY) ? losesArchived : (_, _) -> false);
     }
 
     private boolean isFirst(DeclarationId id) {

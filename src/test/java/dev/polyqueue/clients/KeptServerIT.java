@@ -90,6 +90,7 @@ class KeptServerIT {
             "payload",
             "archived_message",
             "archive_usage",
+            "latest_replay",
             "fifo_delivery",
             "fifo_message_group",
             "fifo_deduplication",

@@ -312,7 +312,7 @@ class PlansIT {
         if (!READ_ALL.contains(statement)) {
             assertThat(plan)
                     .doesNotContainPattern(
-                            "Seq Scan on (delivery|moved_delivery|dead_letter_|payload|archived_message|archive_usage|fifo_|push|publication|topic_)");
+                            "Seq Scan on (delivery|moved_delivery|dead_letter_|payload|archived_message|archive_usage|latest_|fifo_|push|publication|topic_)");
         }
         List<String> wanted = HOT.get(statement);
         if (wanted != null) {

@@ -121,7 +121,7 @@ class RowLocksIT {
         }
 
         @ParameterizedTest
-        @EnumSource
+        @EnumSource(names = {"DELETE", "RELEASE", "REDRIVE"})
         void aBulkActionWaitsForItsMessageGroups(BulkAction action) {
             List<MessagePosition> seen = engine.positions(queue, queue.primary());
 

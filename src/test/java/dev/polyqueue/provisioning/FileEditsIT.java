@@ -285,6 +285,39 @@ class FileEditsIT extends RestartFixture {
     }
 
     @Test
+    void anArchiveWithMessagesIsShortenedOnlyByAnEdit() {
+        String file = """
+                sqs: {queues: [{name: q, archive: %1$s}]}
+                oci: {compartmentId: shop, queues: [{displayName: q, archive: %1$s}]}
+                mns: {queues: [{name: q, archive: %1$s}]}
+                """;
+        start(file.formatted("9d"));
+        forgetRecords();
+        start(file.formatted("1h"));
+        assertArchives("1h");
+        start(file.formatted("7d"));
+        server.database().jdbc().update("""
+                INSERT INTO archive_usage
+                SELECT queue.id, 1, 1, 1, archive_ms, 0, 0, 0, consumer_group_id
+                FROM queue JOIN consumer_group ON queue.id = queue_id WHERE archive_ms = 604800000""");
+
+        assertThat(start(file.formatted("1h"))).as("a branch switch").contains("archive is 7d instead of 1h");
+        assertArchives("7d");
+
+        forgetRecords();
+        start(file.formatted("2h"));
+        assertArchives("7d");
+
+        start(file.formatted("3h"));
+        assertArchives("3h");
+    }
+
+    private void assertArchives(String period) {
+        assertThat(state().lines().filter(line -> line.endsWith("archive: " + period)))
+                .hasSize(3);
+    }
+
+    @Test
     void aMovedTriggerOrSubscriptionLeavesItsOldQueue() {
         String file = """
                 name: shop

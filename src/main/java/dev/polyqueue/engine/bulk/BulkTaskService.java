@@ -64,10 +64,11 @@ public class BulkTaskService {
             Queue queue, ConsumerGroup consumerGroup, BulkAction action, List<MessagePosition> messages) {
         Queue current = queue;
         BulkResult result = BulkResult.NOTHING;
+        long requestedAt = clocks.service().now();
         int tries = 0;
         while (result.total() < messages.size()) {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
-            Selection selection = new Selection(current, consumerGroup, action);
+            Selection selection = new Selection(current, consumerGroup, action, requestedAt);
             Optional<BulkStep> step = runner.tryStep(
                     context -> actionRunner.apply(selection, next, clocks.now(queue.account()), context));
             if (step.isPresent()) {
@@ -97,10 +98,11 @@ public class BulkTaskService {
     @Transactional
     public BulkTask create(
             Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond, String origin) {
+        Selection selection =
+                new Selection(queue, consumerGroup, action, clocks.service().now());
         try {
             return repository
-                    .saveAndFlush(
-                            new BulkTaskEntity(new Selection(queue, consumerGroup, action), perSecond, origin, now()))
+                    .saveAndFlush(new BulkTaskEntity(selection, perSecond, origin, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException deleted) {
             throw new QueueNotFoundException();
@@ -126,11 +128,12 @@ public class BulkTaskService {
     /** The replay itself checks again. This check only makes the count right, which the user sees first. */
     private List<MessagePosition> markWaiting(BulkTask task, List<MessagePosition> messages) {
         Set<Long> waiting = Selection.of(task, queues)
-                .map(selection -> replays.stillWaiting(selection, messages))
+                .map(selection -> replays.alreadyReplayed(selection, messages))
                 .orElse(Set.of());
         return messages.stream()
-                .map(message ->
-                        waiting.contains(message.id()) ? SelectedMessageRepository.stillWaiting(message) : message)
+                .map(message -> waiting.contains(message.originId())
+                        ? SelectedMessageRepository.stillWaiting(message)
+                        : message)
                 .toList();
     }
 

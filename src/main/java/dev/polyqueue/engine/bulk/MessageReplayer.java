@@ -1,11 +1,9 @@
 package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
@@ -17,8 +15,10 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** Sends archived messages to their own consumer group again, as new messages, in the caller's transaction. */
@@ -58,21 +58,22 @@ class MessageReplayer {
 
     /**
      * Replays messages in the given order, but only the first ones if all would be too large for one step. Skips those
-     * that were replayed or deleted since their selection, and those whose latest replay is still waiting.
+     * that were replayed or deleted since their selection, and those whose latest replay is still waiting. A message
+     * and its replays count as one.
      *
      * @throws dev.polyqueue.engine.QueueChangedException if the queue is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
     BulkStep replay(Selection selection, List<MessagePosition> messages) {
         Map<Long, Long> sizes = repository.lock(selection, messages);
-        sizes.keySet().removeAll(repository.stillWaiting(selection, messages));
+        Set<Long> replayed = new HashSet<>(repository.alreadyReplayed(selection, messages));
         sizes.values().removeIf(size -> size > memory.maxMessageBytes());
         List<MessagePosition> chosen = new ArrayList<>();
         long bytes = 0;
         int handled = 0;
         for (MessagePosition message : messages) {
             Long size = sizes.remove(message.id());
-            if (size != null) {
+            if (size != null && replayed.add(message.originId())) {
                 if (!chosen.isEmpty() && bytes + size > transfer.maxStepBytes()) {
                     break;
                 }
@@ -84,17 +85,17 @@ class MessageReplayer {
         if (!chosen.isEmpty()) {
             disk.require(bytes);
             try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
-                repository.record(selection, chosen, send(selection, repository.read(selection, chosen)));
+                repository.record(
+                        selection,
+                        chosen,
+                        send(selection.queue(), repository.read(selection, chosen)),
+                        clocks.service().now());
             }
         }
         return new BulkStep(chosen, List.of(), new BulkResult(chosen.size(), handled - chosen.size(), 0));
     }
 
-    private List<SentMessage> send(Selection selection, List<NewMessage> replays) {
-        Queue queue = selection.queue();
-        List<RoutedMessage> routed = replays.stream()
-                .map(each -> new RoutedMessage(queue, each, List.of(selection.consumerGroup()), true, Attempts.NONE))
-                .toList();
+    private List<SentMessage> send(Queue queue, List<RoutedMessage> routed) {
         List<SentMessage> sent = queue.isFifo()
                 ? fifo.send(fifo.lock(List.of(queue), routed, List.of()), routed, clocks.times())
                 : standard.send(List.of(queue), routed, clocks.times());

@@ -3,11 +3,13 @@ package dev.polyqueue.engine.bulk;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
+import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReplayOrigin;
+import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.store.MessageSql;
@@ -23,16 +25,19 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** Reads archived messages for a replay, and records which message is each one's latest replay. */
+/** Reads archived messages for a replay, and records the latest replay of each origin. */
 @Repository
 class ReplayRepository {
 
     /** <code>${selected}</code> is a table of positions, and <code>${isSelected}</code> finds the message at one. */
     private static final Map<String, String> SELECTED = Map.of("selected", """
-            unnest(:finishedAt::int8[], :id::int8[], :replays::int4[])
-              WITH ORDINALITY AS key(finished_at, id, replays, number)""", "isSelected", """
+            unnest(:finishedAt::int8[], :id::int8[], :replays::int4[], :originId::int8[])
+              WITH ORDINALITY AS key(finished_at, id, replays, origin_id, number)""", "isSelected", """
             queue_id = :queueId AND archive_id = :archiveId AND archived_message.finished_at = key.finished_at
               AND archived_message.id = key.id AND archived_message.replays = key.replays""");
+
+    /** An archive's replays take turns, because an origin has no row to lock before its first one. */
+    private static final String TAKE_TURN = "SELECT true FROM pg_advisory_xact_lock(7814709, :archiveId::int4)";
 
     /** Leaves out messages that were replayed since their selection, so two tasks do not both send them. */
     private static final String LOCK = MessageSql.expand("""
@@ -43,24 +48,34 @@ class ReplayRepository {
               LIMIT 1 FOR UPDATE) AS found
             """, SELECTED);
 
-    /**
-     * Finds the messages whose latest replay is still in a standard queue. Deliveries have no index on their ID, so
-     * it looks where the replay was sent to, where it was last moved to, and among the received messages.
-     */
-    private static final String STILL_WAITING = MessageSql.expand("""
-            SELECT original.id FROM ${selected}
+    /** Joins each selected message with its origin's latest replay, and leaves out those that have none. */
+    private static final Map<String, String> LATEST = Map.of("withLatest", MessageSql.expand("""
+            ${selected}
             CROSS JOIN LATERAL (
-              SELECT id, bucket, replayed_at, replay_key FROM archived_message WHERE ${isSelected} LIMIT 1) AS original
+              SELECT replay_key, sent_at, recorded_at FROM latest_replay
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND origin_id = key.origin_id
+              LIMIT 1) AS latest
+            CROSS JOIN LATERAL (
+              SELECT bucket, message_group FROM archived_message WHERE ${isSelected} LIMIT 1) AS original
+            """, SELECTED));
+
+    /**
+     * For a standard queue. Deliveries have no index on their ID, so it looks where the replay was sent to, where it
+     * was last moved to, and among the received messages.
+     */
+    private static final String ALREADY_REPLAYED = MessageSql.expand("""
+            SELECT key.origin_id FROM ${withLatest}
             LEFT JOIN LATERAL (
               SELECT bucket, visible_at FROM moved_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = original.replay_key
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = latest.replay_key
               LIMIT 1) AS moved ON true
-            WHERE (SELECT true FROM delivery
+            WHERE latest.recorded_at >= :requestedAt
+               OR (SELECT true FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                      AND bucket = coalesce(moved.bucket, original.bucket)
-                     AND visible_at = coalesce(moved.visible_at, original.replayed_at) AND id = original.replay_key
+                     AND visible_at = coalesce(moved.visible_at, latest.sent_at) AND id = latest.replay_key
                    LIMIT 1)
-               OR original.replay_key IN (
+               OR latest.replay_key IN (
                    SELECT id FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                      AND bucket IN (${receivedBucket}, ${groupedReceivedBucket})
@@ -68,33 +83,37 @@ class ReplayRepository {
                    SELECT id FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                      AND receive_count > 0 AND (bucket >= 0 OR channel IS NOT NULL))
-            """, SELECTED);
+            """, LATEST);
 
-    private static final String STILL_WAITING_FIFO = MessageSql.expand("""
-            SELECT original.id FROM ${selected}
-            CROSS JOIN LATERAL (
-              SELECT id, message_group, replay_key FROM archived_message WHERE ${isSelected} LIMIT 1) AS original
-            CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND message_group = original.message_group AND sequence = original.replay_key
-              LIMIT 1) AS replay
-            """, SELECTED);
+    private static final String ALREADY_REPLAYED_FIFO = MessageSql.expand("""
+            SELECT key.origin_id FROM ${withLatest}
+            WHERE latest.recorded_at >= :requestedAt
+               OR (SELECT true FROM fifo_delivery
+                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                     AND message_group = original.message_group AND sequence = latest.replay_key
+                   LIMIT 1)
+            """, LATEST);
 
     private static final String READ = MessageSql.expand("""
             SELECT found.* FROM ${selected}
             CROSS JOIN LATERAL (
-              SELECT id, sequence, bucket, channel, message_group, attributes, body FROM archived_message
-              WHERE ${isSelected} LIMIT 1) AS found
+              SELECT id, sequence, bucket, channel, message_group, source, attempts, attributes, body
+              FROM archived_message WHERE ${isSelected} LIMIT 1) AS found
             ORDER BY key.number
             """, SELECTED);
 
-    private static final String RECORD = MessageSql.expand("""
+    private static final String RECORD = """
+            INSERT INTO latest_replay (queue_id, consumer_group_id, origin_id, replay_key, sent_at, recorded_at)
+            VALUES (:queueId, :consumerGroupId, unnest(:originId::int8[]), unnest(:replayKey::int8[]), :sentAt, :now)
+            ON CONFLICT (consumer_group_id, origin_id, queue_id) DO UPDATE
+            SET replay_key = EXCLUDED.replay_key, sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
+            """;
+
+    private static final String COUNT = MessageSql.expand("""
             WITH found AS MATERIALIZED (
-              SELECT original.row_id, key.number FROM ${selected}
+              SELECT original.row_id FROM ${selected}
               CROSS JOIN LATERAL (SELECT ctid AS row_id FROM archived_message WHERE ${isSelected} LIMIT 1) AS original)
-            UPDATE archived_message
-            SET replays = replays + 1, replayed_at = :sentAt, replay_key = (:replayKey::int8[])[found.number]
+            UPDATE archived_message SET replays = replays + 1
             FROM found WHERE queue_id = :queueId AND archived_message.ctid = found.row_id
             """, SELECTED);
 
@@ -109,6 +128,7 @@ class ReplayRepository {
 
     /** Locks the messages that are as they were selected, and returns their sizes by ID. */
     Map<Long, Long> lock(Selection selection, List<MessagePosition> messages) {
+        sql(TAKE_TURN, selection, List.of()).query(Boolean.class).single();
         Map<Long, Long> sizes = new HashMap<>();
         sql(LOCK, selection, messages).query(row -> {
             sizes.put(row.getLong("id"), row.getLong("size"));
@@ -116,21 +136,28 @@ class ReplayRepository {
         return sizes;
     }
 
-    /** The IDs of the messages whose latest replay is still in the consumer group. */
-    Set<Long> stillWaiting(Selection selection, List<MessagePosition> messages) {
-        List<MessagePosition> replayed =
-                messages.stream().filter(message -> message.replays() > 0).toList();
-        return replayed.isEmpty()
-                ? Set.of()
-                : Set.copyOf(sql(selection.queue().isFifo() ? STILL_WAITING_FIFO : STILL_WAITING, selection, replayed)
-                        .query((row, _) -> row.getLong("id"))
+    /** The messages' origins whose latest replay is still in the consumer group, or was sent after the request. */
+    Set<Long> alreadyReplayed(Selection selection, List<MessagePosition> messages) {
+        return Set.copyOf(
+                sql(selection.queue().isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, selection, messages)
+                        .param("requestedAt", selection.requestedAt())
+                        .query((row, _) -> row.getLong("origin_id"))
                         .list());
     }
 
-    /** Reads locked messages, in the given order, as replays without a delay or a deduplication ID. */
-    List<NewMessage> read(Selection selection, List<MessagePosition> messages) {
+    /**
+     * Reads locked messages, in the given order, as replays without a delay or a deduplication ID. A dead letter keeps
+     * its source and its cause.
+     */
+    List<RoutedMessage> read(Selection selection, List<MessagePosition> messages) {
         return sql(READ, selection, messages)
-                .query((row, _) -> replay(selection.queue(), row))
+                .query((row, _) -> new RoutedMessage(
+                        selection.queue(),
+                        replay(selection.queue(), row),
+                        List.of(selection.consumerGroup()),
+                        true,
+                        Attempts.stored(row.getBytes("attempts")).onArrival(),
+                        row.getString("source")))
                 .list();
     }
 
@@ -151,9 +178,14 @@ class ReplayRepository {
                 null);
     }
 
-    /** @param replays one for each message, all sent at the same time */
-    void record(Selection selection, List<MessagePosition> messages, List<SentMessage> replays) {
+    /**
+     * @param replays one for each message, all sent at the same time
+     * @param now the time on the service's clock
+     */
+    void record(Selection selection, List<MessagePosition> messages, List<SentMessage> replays, long now) {
+        sql(COUNT, selection, messages).update();
         sql(RECORD, selection, messages)
+                .param("now", now)
                 .param("sentAt", replays.getFirst().sentAt())
                 .param(
                         "replayKey",
@@ -168,6 +200,7 @@ class ReplayRepository {
                 .param("archiveId", selection.consumerGroup().archiveId())
                 .param("finishedAt", longs(messages, MessagePosition::visibleAt))
                 .param("id", longs(messages, MessagePosition::id))
+                .param("originId", longs(messages, MessagePosition::originId))
                 .param("replays", ints(messages, MessagePosition::replays));
     }
 }

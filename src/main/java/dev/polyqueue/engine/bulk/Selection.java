@@ -5,13 +5,17 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import java.util.Optional;
 
-/** The consumer group that holds the selected messages, and the action to apply. */
-record Selection(Queue queue, ConsumerGroup consumerGroup, BulkAction action) {
+/**
+ * The consumer group that holds the selected messages, and the action to apply.
+ *
+ * @param requestedAt epoch milliseconds of the service's clock
+ */
+record Selection(Queue queue, ConsumerGroup consumerGroup, BulkAction action, long requestedAt) {
 
     /** Empty if the task's queue or consumer group is gone. */
     static Optional<Selection> of(BulkTask task, QueueCache queues) {
         return queues.find(task.queue())
-                .flatMap(queue ->
-                        queue.consumerGroup(task.group()).map(group -> new Selection(queue, group, task.action())));
+                .flatMap(queue -> queue.consumerGroup(task.group())
+                        .map(group -> new Selection(queue, group, task.action(), task.createdAt())));
     }
 }

@@ -56,6 +56,13 @@ public final class Attempts {
         return move < 0 ? null : all.subList(startOfStay(all, move), move);
     }
 
+    /** What the message had when it arrived in its current queue, which for a dead letter is its cause. */
+    public Attempts onArrival() {
+        List<DeliveryAttempt> all = entries();
+        int arrival = startOfStay(all, all.size());
+        return arrival == 0 ? NONE : new Attempts(PackedAttempts.pack(all.subList(0, arrival)));
+    }
+
     /** False if the message was received before attempts were stored. */
     public boolean beginAtFirstReceive() {
         List<DeliveryAttempt> all = entries();

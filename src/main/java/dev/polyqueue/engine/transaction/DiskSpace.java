@@ -18,4 +18,9 @@ public interface DiskSpace {
     default long spare() {
         return Long.MAX_VALUE;
     }
+
+    /** Whether new data has just been refused, or has come close to that. */
+    default boolean isAboutToRefuse() {
+        return false;
+    }
 }

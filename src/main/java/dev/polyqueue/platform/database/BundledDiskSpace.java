@@ -18,6 +18,7 @@ final class BundledDiskSpace implements DiskSpace {
 
     private static final FailureLog failures = new FailureLog(BundledDiskSpace.class);
     private static final Duration VACUUM_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration RECENTLY = Duration.ofSeconds(5);
     private static final String DISK_FULL_STATE = "53100";
 
     private static final String VACUUM = "VACUUM delivery, fifo_delivery, payload, publication";
@@ -45,6 +46,9 @@ final class BundledDiskSpace implements DiskSpace {
 
     private long reusableBytes;
 
+    /** The {@link System#nanoTime} until which {@link #isAboutToRefuse} holds. */
+    private volatile long tightUntil = System.nanoTime();
+
     BundledDiskSpace(Disk disk, DatabaseStart database, DatabaseStatus status) {
         this.disk = disk;
         this.database = database;
@@ -70,8 +74,16 @@ final class BundledDiskSpace implements DiskSpace {
         return disk.free() - disk.reserve() / 8 * 9;
     }
 
+    @Override
+    public boolean isAboutToRefuse() {
+        return System.nanoTime() - tightUntil < 0;
+    }
+
     private synchronized boolean hasRoom(long bytes, long free) {
         long left = free - 2 * bytes; // written to a table and to the WAL
+        if (left < disk.reserve() / 16 * 17) { // halfway between the end of the spare space and the reserve
+            tightUntil = System.nanoTime() + RECENTLY.toNanos();
+        }
         if (left >= disk.reserve()) {
             return true;
         }

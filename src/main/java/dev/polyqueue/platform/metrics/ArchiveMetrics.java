@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
+import dev.polyqueue.engine.message.archive.ArchiveGapRecorder;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -15,10 +16,12 @@ final class ArchiveMetrics implements MeterBinder {
 
     private final ArchiveService archives;
     private final ArchivePolicy policy;
+    private final ArchiveGapRecorder gaps;
 
-    ArchiveMetrics(ArchiveService archives, ArchivePolicy policy) {
+    ArchiveMetrics(ArchiveService archives, ArchivePolicy policy, ArchiveGapRecorder gaps) {
         this.archives = archives;
         this.policy = policy;
+        this.gaps = gaps;
     }
 
     @Override
@@ -39,6 +42,9 @@ final class ArchiveMetrics implements MeterBinder {
                 .register(registry);
         FunctionCounter.builder("polyqueue.archive.evicted.messages", archives, ArchiveService::evicted)
                 .description("archived messages that this server deleted early, to make room")
+                .register(registry);
+        FunctionCounter.builder("polyqueue.archive.dropped.messages", gaps, ArchiveGapRecorder::dropped)
+                .description("finished messages that this server did not archive, because the disk was too full")
                 .register(registry);
     }
 }

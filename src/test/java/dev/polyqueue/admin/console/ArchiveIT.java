@@ -72,6 +72,23 @@ class ArchiveIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SQS_FIFO", "MNS"})
+    void aBacklogThatAShorterRetentionExpiresIsKeptForTheWholePeriod(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.client.change("PATCH", queue.path(""), "{'MessageRetentionPeriod':604800,'archive':'1d'}");
+            queue.send(ORDER);
+            queue.advance("3d");
+
+            queue.client.change("PATCH", queue.path(""), "{'MessageRetentionPeriod':3600}");
+
+            queue.advance("23h");
+            assertThat(queue.archived("outcome=expired")).containsExactly(ORDER);
+            queue.advance("1h");
+            assertThat(queue.archived("")).isEmpty();
+        }
+    }
+
     @Test
     void theBackgroundJobErasesMoreThanOneStepOfOldMessagesAndLeavesTheOthers() {
         try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {

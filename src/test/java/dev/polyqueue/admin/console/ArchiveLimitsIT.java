@@ -3,12 +3,16 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.message.archive.ArchiveGapRecorder;
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.JsonNode;
 
 /** The archives give way: to their size limit, and to a full disk. */
 class ArchiveLimitsIT {
@@ -44,10 +48,15 @@ class ArchiveLimitsIT {
 
     @Test
     @UsesExclusiveServer
-    void aDeleteSucceedsIfTheDatabaseHasNoRoomForTheArchive() {
+    void aDeleteSucceedsIfTheDatabaseHasNoRoomForTheArchiveAndTheGapIsRecorded() {
         TestServer server = SharedServer.EXCLUSIVE.get();
         ConsoleClient client = new ConsoleClient(server);
-        client.post("", "{\"name\":\"orders\",\"archive\":\"1d\"}");
+        client.post("", "{\"name\":\"orders\",\"archive\":\"7d\"}");
+        client.post("", "{\"name\":\"idle\",\"archive\":\"1d\"}");
+        client.post("", "{\"name\":\"unarchived\"}");
+        client.clock("freeze", "{}");
+        String now = client.get("/orders").get("now").stringValue();
+        long dropped = server.bean(ArchiveGapRecorder.class).dropped();
         server.database().createTriggers("""
                 CREATE FUNCTION refuse_archive() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
                 CREATE TRIGGER no_room BEFORE INSERT ON archived_message FOR EACH ROW EXECUTE FUNCTION refuse_archive()""");
@@ -64,8 +73,23 @@ class ArchiveLimitsIT {
             assertThat(client.bodies("orders")).isEmpty();
             assertThat(client.get("/orders").at("/archive/suspended").booleanValue())
                     .isTrue();
+            client.passThrough(client.urlOf("unarchived"), "not wanted");
+            client.send(client.urlOf("orders"), "b", "c");
+            client.clock("advance", "{\"by\":\"4d\"}");
         } finally {
             server.database().jdbc().execute("DROP FUNCTION refuse_archive CASCADE");
+            // Ends the suspension, which would otherwise reach into the server's next tests
+            ReflectionTestUtils.setField(server.bean(ArchivePolicy.class), "fullUntil", System.nanoTime());
         }
+
+        String later = client.get("/orders").get("now").stringValue();
+        await().untilAsserted(() -> {
+            JsonNode archive = client.get("/orders").at("/archive/groups/primary");
+            assertThat(archive.path("droppedFrom").asString("")).isEqualTo(now);
+            assertThat(archive.path("droppedUntil").asString("")).isEqualTo(later);
+        });
+        assertThat(client.get("/idle").at("/archive/groups").isEmpty()).isTrue();
+        assertThat(client.request("GET", "/actuator/prometheus", Map.of()).body())
+                .contains("polyqueue_archive_dropped_messages_total " + (dropped + 3));
     }
 }

@@ -27,12 +27,14 @@ import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.function.RemoteFunction;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,12 +259,31 @@ class QueueFileExportIT {
                             .body())
                     .isEqualTo("sqs:\n  queues:\n    - name: orders\n      region: eu-central-1\n");
 
+            assertRefusesIncidentTools(hosted, TestUsers.OPERATOR, "read-only");
+
             Path file = Files.writeString(folder.resolve("q.yaml"), "sqs: {queues: [{name: new}]}");
             Map<String, String> login = Map.of("POLYQUEUE_URL", hosted.url(), "POLYQUEUE_PASSWORD", TestUsers.PASSWORD);
             assertThat(CommandRun.of(login, null, "apply", file, "-y", "--user", TestUsers.OPERATOR)
                             .expect(1))
                     .contains("1 to create", "are read-only");
         }
+    }
+
+    private static void assertRefusesIncidentTools(TestServer server, String user, String reason) {
+        Map<String, String> changes = Map.of(
+                "POST tasks?state=archived&", "{\"action\":\"replay\"}",
+                "POST actions?", "{\"action\":\"delete\",\"messages\":[\"a0.1.1.1.1\"]}",
+                "PUT pause?", "{}");
+        changes.forEach((request, body) -> {
+            String[] parts = request.split(" ");
+            HttpResponse<String> response =
+                    Http.send(Http.request(server.url() + "/_polyqueue/queues/orders/" + parts[1] + "account=default")
+                            .header("Authorization", TestUsers.basic(user))
+                            .header("Content-Type", "application/json")
+                            .method(parts[0], BodyPublishers.ofString(body)));
+            assertThat(response.statusCode()).as(request).isEqualTo(403);
+            assertThat(response.body()).contains(reason);
+        });
     }
 
     /** Compares the export with the expected file, and with that of a new account, which is returned. */

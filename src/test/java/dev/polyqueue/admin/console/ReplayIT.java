@@ -12,10 +12,14 @@ import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.TestServer;
+import java.sql.Connection;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import software.amazon.awssdk.services.sqs.model.Message;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -100,6 +104,152 @@ class ReplayIT {
                     .contains("\"done\":0");
             assertThat(queue.receive()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMessageAndItsArchivedReplayCountAsOne(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            String between = archiveWithReplay(queue);
+            String original = "finishedBefore=" + between;
+            String replay = "finishedAfter=" + between;
+
+            assertThat(replayTicked(queue)).isOne();
+            assertThat(queue.consume()).as("both ticked").containsExactly("a");
+
+            assertThat(queue.replay(replay)).containsExactly(1, 0);
+            assertThat(queue.replay("")).as("all").containsExactly(0, 1);
+            assertThat(queue.replay(original)).as("the other period").containsExactly(0, 1);
+            queue.run(queue.select("delete", replay));
+            assertThat(queue.replay(original)).as("the replayed row is gone").containsExactly(0, 1);
+            assertThat(queue.consume()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void twoTasksForAMessageAndItsReplaySendItOnceHoweverFastItsConsumerIs() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
+            String between = archiveWithReplay(queue);
+            String first = queue.select("replay", "finishedBefore=" + between);
+            String second = queue.select("replay", "finishedAfter=" + between);
+
+            assertThat(queue.run(first)).containsExactly(1, 0);
+            assertThat(queue.consume()).containsExactly("a");
+            assertThat(queue.run(second)).containsExactly(0, 1);
+        }
+    }
+
+    @Test
+    void aReplayWaitsForAnotherOfItsArchive() throws Exception {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS);
+                Connection other = TestServer.shared().database().connect()) {
+            queue.send("a");
+            queue.consume();
+            other.setAutoCommit(false);
+            new JdbcTemplate(new SingleConnectionDataSource(other, true)).queryForList("""
+                    SELECT pg_advisory_xact_lock(7814709, consumer_group_id)
+                    FROM consumer_group JOIN queue ON queue.id = queue_id WHERE account = ?""", queue.client.account);
+            queue.client.post(queue.select("replay", "") + "/start", "");
+
+            await().until(() -> !TestServer.shared()
+                    .database()
+                    .jdbc()
+                    .queryForList("SELECT 1 FROM pg_locks WHERE classid = 7814709 AND NOT granted")
+                    .isEmpty());
+            other.rollback();
+
+            await().until(() -> !queue.receive().isEmpty());
+        }
+    }
+
+    /** Returns a time between the ends of the message and its replay. */
+    private static String archiveWithReplay(ArchivingQueue queue) {
+        queue.send("a");
+        queue.consume();
+        String between = queue.now();
+        queue.replay("");
+        queue.consume();
+        return between;
+    }
+
+    private static int replayTicked(ArchivingQueue queue) {
+        return act(queue.client, queue.path(""), "replay", "state=archived");
+    }
+
+    /** Applies an action to all listed messages, and returns how many it has changed. */
+    private static int act(ConsoleClient client, String queue, String action, String query) {
+        Map<String, Object> request =
+                Map.of("action", action, "messages", client.listed("key", queue + "/messages?" + query));
+        return client.post(queue + "/actions", JsonMapper.shared().writeValueAsString(request))
+                .path("done")
+                .asInt();
+    }
+
+    @Test
+    void aMessageThatAnOperatorRemovedIsReplayedOnlyIfAskedFor() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
+            queue.send("broken");
+            act(queue.client, "/orders", "delete", "");
+            queue.send("corrected");
+            queue.consume();
+
+            assertThat(queue.replay("")).containsExactly(1, 0);
+            assertThat(queue.consume()).containsExactly("corrected");
+            assertThat(queue.replay("outcome=removed")).containsExactly(1, 0);
+            assertThat(queue.consume()).containsExactly("broken");
+
+            queue.run(queue.select("delete", ""));
+            assertThat(queue.archived("")).as("a deletion spares none").isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SQS_FIFO", "MNS", "MNS_FIFO"})
+    void aReplayedDeadLetterKeepsItsCauseAndCanBeRedriven(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            ConsoleClient client = queue.client;
+            String name = kind == Kind.SQS_FIFO ? "dead.fifo" : "dead";
+            client.declare(
+                    switch (kind) {
+                        case SQS, SQS_FIFO -> """
+                                sqs:
+                                  queues:
+                                    - {name: dead%1$s, FifoQueue: %2$s, archive: 1d}
+                                    - name: orders%1$s
+                                      FifoQueue: %2$s
+                                      deadLetterQueue: {name: dead%1$s, maxReceiveCount: 1}
+                                """.formatted(kind.isFifo() ? ".fifo" : "", kind.isFifo());
+                        default -> """
+                                mns:
+                                  queues:
+                                    - {name: dead, QueueType: %1$s, archive: 1d}
+                                    - name: orders
+                                      QueueType: %1$s
+                                      DlqPolicy: {DeadLetterTargetQueue: dead, MaxReceiveCount: 1}
+                                """.formatted(kind.isFifo() ? "fifo" : "normal");
+                    });
+            String dead = "/" + name;
+            queue.send("poison");
+            queue.receive();
+            queue.advance("11m");
+            await().until(() ->
+                    queue.receive().isEmpty() && !client.bodies(name).isEmpty());
+            String cause = causeOfFirst(client, dead);
+            act(client, dead, "delete", "");
+
+            assertThat(act(client, dead, "replay", "state=archived")).isOne();
+
+            assertThat(causeOfFirst(client, dead)).isEqualTo(cause).isNotEqualTo("unknown");
+            assertThat(act(client, dead, "redrive", "")).isOne();
+            assertThat(queue.consume()).containsExactly("poison");
+        }
+    }
+
+    private static String causeOfFirst(ConsoleClient client, String queue) {
+        return client.get(queue + "/messages/"
+                        + client.listed("key", queue + "/messages").getFirst())
+                .at("/cause/kind")
+                .stringValue();
     }
 
     @Test

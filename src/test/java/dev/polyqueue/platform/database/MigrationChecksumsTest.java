@@ -27,7 +27,7 @@ class MigrationChecksumsTest {
             Map.entry("V6__named_files.sql", "87ecde48"),
             Map.entry("V7__attempts.sql", "d6cc6c60"),
             Map.entry("V8__pause.sql", "e0cf2b66"),
-            Map.entry("V9__archive.sql", "4412b2be"));
+            Map.entry("V9__archive.sql", "41024001"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

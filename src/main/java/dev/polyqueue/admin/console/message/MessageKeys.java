@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts between the position of a message and its {@code key} in requests and responses:
  * {@code bucket.visibleAt.id}, followed in a FIFO queue by {@code .sequence.group}, with the message group in Base64.
- * An archived message has {@code a}, followed by {@code replays.finishedAt.id.sequence}.
+ * An archived message has {@code a}, followed by {@code replays.finishedAt.id.sequence.origin}.
  */
 public final class MessageKeys {
 
@@ -19,14 +19,14 @@ public final class MessageKeys {
             "(-?[0-9]{1,10})\\.(-?[0-9]{1,19})\\.([0-9]{1,19})(?:\\.([0-9]{1,19})\\.([A-Za-z0-9_-]+))?");
 
     private static final Pattern ARCHIVED =
-            Pattern.compile("a([0-9]{1,9})\\.([0-9]{1,19})\\.([0-9]{1,19})\\.([0-9]{1,19})");
+            Pattern.compile("a([0-9]{1,9})\\.([0-9]{1,19})\\.([0-9]{1,19})\\.([0-9]{1,19})\\.([0-9]{1,19})");
 
     private MessageKeys() {}
 
     public static String format(MessagePosition position) {
         String key = position.bucket() + "." + position.visibleAt() + "." + position.id();
         if (position.archived()) {
-            return "a" + key + "." + position.sequence();
+            return "a" + key + "." + position.sequence() + "." + position.originId();
         }
         return position.messageGroup().isEmpty()
                 ? key
@@ -51,13 +51,17 @@ public final class MessageKeys {
         Matcher parts = (archived ? ARCHIVED : KEY).matcher(key);
         if (parts.matches()) {
             try {
-                String group = archived ? null : parts.group(5);
+                String last = parts.group(5);
                 return new MessagePosition(
                         Integer.parseInt(parts.group(1)),
                         Long.parseLong(parts.group(2)),
                         Long.parseLong(parts.group(3)),
                         parts.group(4) == null ? 0 : Long.parseLong(parts.group(4)),
-                        group == null ? "" : new String(Base64.getUrlDecoder().decode(group), StandardCharsets.UTF_8),
+                        last == null
+                                ? ""
+                                : archived
+                                        ? Long.toString(Long.parseLong(last))
+                                        : new String(Base64.getUrlDecoder().decode(last), StandardCharsets.UTF_8),
                         archived);
             } catch (IllegalArgumentException invalid) {
                 // refused below

@@ -31,20 +31,29 @@ record ArchiveView(@Nullable String setting, long period, boolean suspended, Map
      * @param period how many seconds its messages are kept. After the archive is turned off, its last period applies
      * @param evictedUntil messages that finished until this time were deleted early, to make room; absent if none were
      *     that would still be kept
+     * @param droppedFrom some messages that finished from this time were not archived, because the disk was too full;
+     *     absent if there are none that would still be kept
+     * @param droppedUntil when the last of those finished
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record GroupArchive(
             long messages,
             long bytes,
             long period,
-            @Nullable Instant evictedUntil) {
+            @Nullable Instant evictedUntil,
+            @Nullable Instant droppedFrom,
+            @Nullable Instant droppedUntil) {
 
         private static GroupArchive of(ArchiveUsage usage, long now) {
+            long keptAfter = now - usage.period();
+            boolean hasGap = usage.droppedUntil() > keptAfter;
             return new GroupArchive(
                     usage.messages(),
                     usage.bytes(),
                     Duration.ofMillis(usage.period()).toSeconds(),
-                    usage.evictedUntil() > now - usage.period() ? Instant.ofEpochMilli(usage.evictedUntil()) : null);
+                    usage.evictedUntil() > keptAfter ? Instant.ofEpochMilli(usage.evictedUntil()) : null,
+                    hasGap ? Instant.ofEpochMilli(Math.max(usage.droppedFrom(), keptAfter)) : null,
+                    hasGap ? Instant.ofEpochMilli(usage.droppedUntil()) : null);
         }
     }
 

@@ -62,7 +62,7 @@ class BulkController {
      *
      * <p>A replay sends archived messages to their own consumer group again, as new messages, in the order in which
      * they were first sent. A message and its archived replays count as one. It is skipped while its last replay is
-     * still in the queue.
+     * still in the queue. Messages that were removed in the console need {@code outcome=removed}.
      *
      * @param asOf the {@code now} of the list that you looked at. Messages that arrived or were received later are left
      *     alone

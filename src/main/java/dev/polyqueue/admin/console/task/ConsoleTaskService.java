@@ -81,6 +81,7 @@ class ConsoleTaskService {
                 action,
                 chosen.isDeadLetterGroup(),
                 filter.criteria().state(),
+                filter.criteria().archive().outcome(),
                 ConsoleMessageFilter.time("asOf", asOf, TaskScope.NOT_SEEN),
                 clocks.now(queue.account()));
         BulkTask task = tasks.create(

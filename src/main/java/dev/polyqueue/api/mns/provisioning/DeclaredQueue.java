@@ -190,7 +190,8 @@ record DeclaredQueue(
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
                 (present, edits) -> Change.of(
                                 present.definition(),
-                                changesFor(edits.keepingMessages(RETENTION, present, definition())),
+                                changesFor(edits.keepingMessages(RETENTION, present, definition())
+                                        .keepingArchive(present, definition())),
                                 DeclaredQueue::valueOf,
                                 change -> queues.change(key, change))
                         .losing(RETENTION, () -> Losses.ofRetention(present, definition(), engine))

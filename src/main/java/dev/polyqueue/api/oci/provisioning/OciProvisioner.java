@@ -19,6 +19,7 @@ import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
@@ -125,11 +126,11 @@ class OciProvisioner {
                 declared,
                 () -> finder.find(declared),
                 () -> transactions.call(() -> create(account, declared)),
-                (existing, edits) -> change(declared, existing, edits)
-                        .losing(
-                                ArchivePeriod.KEY,
-                                () -> Losses.ofArchive(
-                                        existing.engineQueue(), declared.withArchive(existing.definition()), engine)),
+                (existing, edits) -> {
+                    QueueDefinition wanted = declared.withArchive(existing.definition());
+                    return change(declared, existing, edits.keepingArchive(existing.engineQueue(), wanted))
+                            .losing(ArchivePeriod.KEY, () -> Losses.ofArchive(existing.engineQueue(), wanted, engine));
+                },
                 OciErrors::unavailable);
         applied.ifPresent(queue -> reportUnchangeable(declared, queue, reconciler));
         boolean editsCapabilities = reconciler.changes().editsOf(declared).touches(ResourceAttributes.CAPABILITIES);

@@ -5,6 +5,8 @@ package dev.polyqueue.engine.message.archive;
  *
  * @param id see {@link dev.polyqueue.engine.queue.ConsumerGroup#archiveId}
  * @param retention the queue's retention period
+ * @param modifiedAt when the queue's settings last changed
  * @param period how long it keeps a message; 0 if it takes no new ones
  */
-record Archive(long queueId, int consumerGroupId, int id, String account, long retention, long period) {}
+record Archive(
+        long queueId, int consumerGroupId, int id, String account, long retention, long modifiedAt, long period) {}

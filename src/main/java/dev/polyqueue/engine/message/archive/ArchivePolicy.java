@@ -25,6 +25,7 @@ public final class ArchivePolicy {
     private final Duration defaultPeriod;
     private final long maxBytes;
     private final DiskSpace disk;
+    private final ArchiveGapRecorder gaps;
 
     /** The {@link System#nanoTime} until which the database's disk counts as full. */
     private volatile long fullUntil = System.nanoTime();
@@ -33,10 +34,11 @@ public final class ArchivePolicy {
      * @param defaultPeriod for the queues that have no period of their own; zero to archive nothing there
      * @param maxBytes the size limit for all archives together
      */
-    public ArchivePolicy(Duration defaultPeriod, long maxBytes, DiskSpace disk) {
+    public ArchivePolicy(Duration defaultPeriod, long maxBytes, DiskSpace disk, ArchiveGapRecorder gaps) {
         this.defaultPeriod = defaultPeriod;
         this.maxBytes = maxBytes;
         this.disk = disk;
+        this.gaps = gaps;
     }
 
     /** How long a queue keeps finished messages; zero if it does not. */
@@ -80,11 +82,16 @@ public final class ArchivePolicy {
                 group.archiveId(),
                 queue.account(),
                 queue.settings().retention().toMillis(),
+                queue.modifiedAt(),
                 periodOf(queue).toMillis());
     }
 
     Duration defaultPeriod() {
         return defaultPeriod;
+    }
+
+    ArchiveGapRecorder gaps() {
+        return gaps;
     }
 
     long maxBytes() {

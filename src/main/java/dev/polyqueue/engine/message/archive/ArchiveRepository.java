@@ -5,6 +5,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.message.archive.ArchiveGapRecorder.Gap;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -35,7 +36,8 @@ public class ArchiveRepository {
 
     private static final String ARCHIVES = """
             SELECT queue.id AS queue_id, consumer_group_id, coalesce(archive_id, consumer_group_id) AS archive_id,
-                   account, retention_ms, coalesce(archive_ms, :defaultPeriod) AS period
+                   account, retention_ms, coalesce(archive_ms, :defaultPeriod) AS period,
+                   (extract(epoch FROM queue.modified_at) * 1000)::int8 AS modified_at
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
             """;
 
@@ -48,7 +50,8 @@ public class ArchiveRepository {
     /** <code>${usage}</code>: adds up entries of {@code archive_usage}. */
     private static final Map<String, String> SUM = Map.of("usage", """
             count(*) AS entries, sum(messages) AS messages, sum(bytes) AS bytes, max(period_ms) AS period,
-            max(evicted_until) AS evicted_until""");
+            max(evicted_until) AS evicted_until, min(nullif(dropped_from, 0)) AS dropped_from,
+            max(dropped_until) AS dropped_until""");
 
     private static final String USAGE = MessageSql.expand("""
             SELECT wanted.number, used.*
@@ -67,8 +70,9 @@ public class ArchiveRepository {
             """, SUM);
 
     private static final String ADD_USAGE = """
-            INSERT INTO archive_usage (queue_id, archive_id, entry, messages, bytes, period_ms, evicted_until)
-            VALUES (:queueId, :archiveId, :entry, :messages, :bytes, :period, :evictedUntil)
+            INSERT INTO archive_usage (queue_id, archive_id, entry, messages, bytes, period_ms, evicted_until,
+                                       dropped_from, dropped_until)
+            VALUES (:queueId, :archiveId, :entry, :messages, :bytes, :period, :evictedUntil, :droppedFrom, :droppedUntil)
             """;
 
     private static final String USED_IDS = "SELECT DISTINCT archive_id FROM archive_usage WHERE queue_id = :queueId";
@@ -99,12 +103,15 @@ public class ArchiveRepository {
     private static final String MOVE_BACK = MessageSql.expand("""
             UPDATE archived_message
             SET finished_at = least(finished_at, :now), sent_at = least(sent_at, :now),
-                first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END,
-                replayed_at = CASE WHEN replayed_at > :now THEN :now ELSE replayed_at END
-            WHERE ${inShard(queue_id)} AND archive_id = ANY (:archiveId::int4[])
-              AND (finished_at > :now OR replayed_at > :now);
-            UPDATE archive_usage SET evicted_until = :now
-            WHERE ${inShard(queue_id)} AND queue_id = ANY (:archiveQueueId::int8[]) AND evicted_until > :now
+                first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
+            WHERE ${inShard(queue_id)} AND archive_id = ANY (:archiveId::int4[]) AND finished_at > :now;
+            UPDATE latest_replay SET sent_at = :now
+            WHERE ${inShard(queue_id)} AND consumer_group_id = ANY (:archivedGroupId::int4[]) AND sent_at > :now;
+            UPDATE archive_usage
+            SET evicted_until = least(evicted_until, :now), dropped_from = least(dropped_from, :now),
+                dropped_until = least(dropped_until, :now)
+            WHERE ${inShard(queue_id)} AND queue_id = ANY (:archiveQueueId::int8[])
+              AND greatest(evicted_until, dropped_until) > :now
             """);
 
     private static final String FILE_BYTES = "SELECT pg_total_relation_size('archived_message')";
@@ -166,6 +173,7 @@ public class ArchiveRepository {
                         row.getInt("archive_id"),
                         row.getString("account"),
                         row.getLong("retention_ms"),
+                        row.getLong("modified_at"),
                         row.getLong("period")))
                 .list();
     }
@@ -186,15 +194,30 @@ public class ArchiveRepository {
 
     private static ArchiveUsage usage(ResultSet row) throws SQLException {
         return new ArchiveUsage(
-                row.getLong("messages"), row.getLong("bytes"), row.getLong("period"), row.getLong("evicted_until"));
+                row.getLong("messages"),
+                row.getLong("bytes"),
+                row.getLong("period"),
+                row.getLong("evicted_until"),
+                row.getLong("dropped_from"),
+                row.getLong("dropped_until"));
     }
 
     /** Replaces an archive's entries in {@code archive_usage} with their sum, which also records its period. */
     void merge(Archive archive) {
         ArchiveUsage sum = takeUsage(archive.queueId(), archive.id());
-        if (sum.messages() != 0 || sum.evictedUntil() != 0) {
+        if (sum.messages() != 0 || sum.evictedUntil() != 0 || sum.droppedUntil() != 0) {
             addUsage(archive.queueId(), archive.id(), sum.under(archive.period()));
         }
+    }
+
+    /** Storing a gap twice does no harm. One whose archive is gone is left out, since nothing would delete it. */
+    void addGap(Gap gap) {
+        archives(jdbc.sql(OF_QUEUE).param("queueId", gap.queueId())).stream()
+                .filter(archive -> archive.id() == gap.archiveId())
+                .forEach(archive -> addUsage(
+                        archive.queueId(),
+                        archive.id(),
+                        new ArchiveUsage(0, 0, archive.period(), 0, gap.from(), gap.until())));
     }
 
     private ArchiveUsage takeUsage(long queueId, int archiveId) {
@@ -214,6 +237,8 @@ public class ArchiveRepository {
                 .param("bytes", change.bytes())
                 .param("period", change.period())
                 .param("evictedUntil", change.evictedUntil())
+                .param("droppedFrom", change.droppedFrom())
+                .param("droppedUntil", change.droppedUntil())
                 .update();
     }
 
@@ -295,9 +320,8 @@ public class ArchiveRepository {
                 .query(StoredMessage::read)
                 .list();
         if (!deleted.isEmpty()) {
-
             long evictedUntil = evicted ? keys.getLast().finishedAt() : 0;
-            addUsage(queueId, archiveId, new ArchiveUsage(-deleted.size(), -bytes(deleted), 0, evictedUntil));
+            addUsage(queueId, archiveId, ArchiveUsage.removing(deleted.size(), bytes(deleted), evictedUntil));
         }
         return deleted;
     }
@@ -326,8 +350,10 @@ public class ArchiveRepository {
     /** Adjusts an account's archives after its clock was set back to the given time. */
     public void moveBack(String account, long now) {
         ofAccount(account)
-                .forEach(shard ->
-                        withArchives(MOVE_BACK, shard).param("now", now).update());
+                .forEach(shard -> withArchives(MOVE_BACK, shard)
+                        .param("archivedGroupId", ints(shard.rows(), Archive::consumerGroupId))
+                        .param("now", now)
+                        .update());
     }
 
     /** The disk space that all archives take. Not for Citus. */
@@ -346,7 +372,7 @@ public class ArchiveRepository {
                 addUsage(
                         used.queueId(),
                         used.archive().id(),
-                        new ArchiveUsage(-usage.messages(), -usage.bytes(), 0, until));
+                        ArchiveUsage.removing(usage.messages(), usage.bytes(), until));
                 evicted += usage.messages();
             }
         }

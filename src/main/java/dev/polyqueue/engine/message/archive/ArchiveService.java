@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.archive;
 
 import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.message.archive.ArchiveGapRecorder.Gap;
 import dev.polyqueue.engine.message.archive.ArchiveRepository.StoredMessage;
 import dev.polyqueue.engine.message.archive.ArchiveRepository.UsedArchive;
 import dev.polyqueue.engine.queue.Queue;
@@ -47,6 +48,7 @@ public class ArchiveService {
     private final ArchiveRepository repository;
     private final ArchivePolicy policy;
     private final DiskSpace disk;
+    private final DiskShortage shortage;
     private final ShardRunner shards;
     private final TransactionRunner transactions;
     private final ClockRegistry clocks;
@@ -66,6 +68,7 @@ public class ArchiveService {
         this.repository = repository;
         this.policy = policy;
         this.disk = disk;
+        this.shortage = new DiskShortage(disk, System::nanoTime);
         this.shards = shards;
         this.transactions = transactions;
         this.clocks = clocks;
@@ -144,6 +147,9 @@ public class ArchiveService {
             return isLowered ? totals.limit() : Math.min(policy.maxBytes(), (long) (bytes * KEPT_ON_FULL_DISK));
         }
         long spare = disk.spare();
+        if (spare < 0 && !shortage.isSerious()) {
+            return totals.limit();
+        }
         return spare / 2 >= policy.maxBytes()
                 ? policy.maxBytes()
                 : Math.clamp((transactions.call(repository::fileBytes) + spare) / 2, 0, policy.maxBytes());
@@ -184,10 +190,23 @@ public class ArchiveService {
         return deleted;
     }
 
+    @Scheduled(fixedDelay = 1, initialDelay = 1, timeUnit = TimeUnit.SECONDS)
+    void storeGaps() {
+        List<Gap> gaps = policy.gaps().unstored();
+        if (!gaps.isEmpty()) {
+            shards.maintain(gaps, Gap::queueId, shard -> {
+                        shard.rows().forEach(repository::addGap);
+                        return shard.rows();
+                    })
+                    .values()
+                    .forEach(policy.gaps()::forget);
+        }
+    }
+
     /** The last resort before sends are refused. Only an emptied table returns its space to the file system. */
     @Scheduled(fixedDelay = 1, initialDelay = 1, timeUnit = TimeUnit.SECONDS)
     void giveWayToSends() {
-        if (disk.spare() < 0 && transactions.call(repository::fileBytes) > EMPTY_FILE_BYTES) {
+        if (shortage.isSerious() && transactions.call(repository::fileBytes) > EMPTY_FILE_BYTES) {
             long messages = transactions.call(() -> repository.truncate(clocks::now));
             evicted.add(messages);
             log.warn("The disk is nearly full, so all {} archived messages were deleted to make room", messages);

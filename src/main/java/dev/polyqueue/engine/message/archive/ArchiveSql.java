@@ -13,28 +13,36 @@ public final class ArchiveSql {
     /** Roughly what PostgreSQL stores for an archived message besides its content, including the index entry. */
     private static final int ROW_BYTES = 200;
 
-    /** An expired message has finished at the end of its retention period, however late it is removed. */
+    private static final String RESULT = "\nSELECT ";
+
+    /**
+     * An expired message has finished at the end of its retention period, however late it is removed, but not before
+     * the queue got its settings. Otherwise a shorter retention would date a backlog beyond the archive's period.
+     */
     private static final String ARCHIVE_GONE = """
             ,
             archived AS (
               INSERT INTO archived_message (queue_id, archive_id, finished_at, id, outcome, sent_at, first_received_at,
                                             receive_count, source, bucket, channel, message_group, sequence,
-                                            attributes, body, attempts, bytes, replays, replayed_at, replay_key)
+                                            attributes, body, attempts, bytes, replays)
               SELECT gone.queue_id, archive.id,
-                     least(archive.now, CASE WHEN :outcome::text = 'EXPIRED' THEN gone.sent_at + archive.retention END),
+                     least(archive.now, CASE WHEN :outcome::text = 'EXPIRED'
+                                             THEN greatest(gone.sent_at + archive.retention, archive.modified_at) END),
                      gone.id, :outcome::text, gone.sent_at, gone.first_received_at, gone.receive_count, gone.source,
                      ${order}, content.attributes, content.body, gone.attempts,
-                     ${rowBytes} + ${bytesOf(content)} + coalesce(octet_length(gone.attempts), 0),
-                     0, NULL::int8, NULL::int8
+                     ${rowBytes} + ${bytesOf(content)} + coalesce(octet_length(gone.attempts), 0), 0
               FROM gone
-              JOIN unnest(:archivedGroupId::int4[], :archiveId::int4[], :archiveNow::int8[], :archiveRetention::int8[])
-                AS archive(consumer_group_id, id, now, retention) ON archive.consumer_group_id = gone.consumer_group_id
+              JOIN unnest(:archivedGroupId::int4[], :archiveId::int4[], :archiveNow::int8[], :archiveRetention::int8[],
+                          :archiveModifiedAt::int8[])
+                AS archive(consumer_group_id, id, now, retention, modified_at)
+                ON archive.consumer_group_id = gone.consumer_group_id
               ${content}
               RETURNING queue_id, archive_id, bytes),
             counted AS (
-              INSERT INTO archive_usage (queue_id, archive_id, entry, messages, bytes, period_ms, evicted_until)
+              INSERT INTO archive_usage (queue_id, archive_id, entry, messages, bytes, period_ms, evicted_until,
+                                         dropped_from, dropped_until)
               SELECT queue_id, archive_id, :usageEntry::int8, count(*), sum(bytes)::int8,
-                     (:archivePeriod::int8[])[array_position(:archiveId::int4[], archive_id)], 0::int8
+                     (:archivePeriod::int8[])[array_position(:archiveId::int4[], archive_id)], 0::int8, 0::int8, 0::int8
               FROM archived GROUP BY queue_id, archive_id)""";
 
     /** Undoes the move to another bucket that an SQS message's first receive makes. */
@@ -52,7 +60,19 @@ public final class ArchiveSql {
                 SELECT coalesce(gone.attributes, shared.attributes) AS attributes,
                        coalesce(gone.body, shared.body, '') AS body) AS content""";
 
+    /** The first column of a result, which has a pair of an ID and a number of messages for each consumer group. */
+    private static final String GONE_BY_GROUP = """
+            ARRAY(SELECT ARRAY[consumer_group_id, count(*)::int4] FROM gone GROUP BY consumer_group_id)
+              AS gone_by_group,
+            """;
+
     private ArchiveSql() {}
+
+    /** Makes the original statement also report whose messages it has deleted. */
+    static String counting(String deletion) {
+        int columns = deletion.lastIndexOf(RESULT) + RESULT.length();
+        return deletion.substring(0, columns) + GONE_BY_GROUP + deletion.substring(columns);
+    }
 
     /** For a statement on {@code delivery} that serves a {@code QueuePartition}. */
     public static String standard(String deletion) {
@@ -77,7 +97,7 @@ public final class ArchiveSql {
     }
 
     private static String withArchive(String deletion, String order, String content) {
-        int result = deletion.lastIndexOf("\nSELECT ");
+        int result = deletion.lastIndexOf(RESULT);
         return deletion.substring(0, result)
                 + MessageSql.expand(ARCHIVE_GONE, Map.of("order", order, "content", content, "rowBytes", ROW_BYTES))
                 + deletion.substring(result);

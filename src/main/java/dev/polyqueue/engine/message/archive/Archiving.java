@@ -79,8 +79,11 @@ public final class Archiving {
      */
     public <T> List<T> delete(
             String plain, String archiving, Function<String, StatementSpec> statement, RowMapper<T> result) {
-        if (archives.isEmpty() || policy == null || policy.isSuspended()) {
+        if (archives.isEmpty() || policy == null) {
             return statement.apply(plain).query(result).list();
+        }
+        if (policy.isSuspended()) {
+            return drop(statement.apply(ArchiveSql.counting(plain)), result, policy.gaps());
         }
         try {
             return statement
@@ -90,6 +93,7 @@ public final class Archiving {
                     .param("archiveId", ints(archives, Archive::id))
                     .param("archiveNow", longs(archives, each -> now.applyAsLong(each.account())))
                     .param("archiveRetention", longs(archives, Archive::retention))
+                    .param("archiveModifiedAt", longs(archives, Archive::modifiedAt))
                     .param("archivePeriod", longs(archives, Archive::period))
                     .param("usageEntry", ThreadLocalRandom.current().nextLong())
                     .query(result)
@@ -100,6 +104,24 @@ public final class Archiving {
             }
             policy.suspend();
             throw TransactionRetry.repeatBecause("There is no space for the archive");
+        }
+    }
+
+    private <T> List<T> drop(StatementSpec counting, RowMapper<T> result, ArchiveGapRecorder gaps) {
+        return counting.query((row, number) -> {
+                    if (number == 0) {
+                        addGaps((Integer[][]) row.getArray("gone_by_group").getArray(), gaps);
+                    }
+                    return result.mapRow(row, number);
+                })
+                .list();
+    }
+
+    private void addGaps(Integer[][] goneByGroup, ArchiveGapRecorder gaps) {
+        for (Integer[] gone : goneByGroup) {
+            archives.stream()
+                    .filter(archive -> archive.consumerGroupId() == gone[0])
+                    .forEach(archive -> gaps.add(archive, gone[1], now.applyAsLong(archive.account())));
         }
     }
 }

@@ -93,6 +93,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final TakeBackService takeBacks;
     private final UnconfirmedReceiveTracker unconfirmed;
     private final AmendmentService amendments;
+    private final ArchiveCostEstimator archiveCost;
 
     DatabaseMessageStore(
             MessageWriter writer,
@@ -110,7 +111,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             ClockRegistry clocks,
             TakeBackService takeBacks,
             UnconfirmedReceiveTracker unconfirmed,
-            AmendmentService amendments) {
+            AmendmentService amendments,
+            ArchiveCostEstimator archiveCost) {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
@@ -127,6 +129,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.takeBacks = takeBacks;
         this.unconfirmed = unconfirmed;
         this.amendments = amendments;
+        this.archiveCost = archiveCost;
     }
 
     @Override
@@ -243,7 +246,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     @Override
     public CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
-        return settle(queue, new SettleJob(queue, receipts, null, rule, onCommit));
+        long bytes = archiveCost.ofDeleting(queue, receipts.size());
+        return settle(queue, new SettleJob(queue, receipts, null, rule, bytes, onCommit));
     }
 
     @Override
@@ -253,7 +257,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             return takeBacks.submit(new TakeBack(queue, changes, rule, onCommit));
         }
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
-        return settle(queue, new SettleJob(queue, receipts, changes, rule, onCommit));
+        return settle(queue, new SettleJob(queue, receipts, changes, rule, 0, onCommit));
     }
 
     private CompletableFuture<List<Settled>> settle(Queue queue, SettleJob job) {

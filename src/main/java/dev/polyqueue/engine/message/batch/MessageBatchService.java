@@ -62,6 +62,7 @@ class MessageBatchService {
     private final TakeBackRegistry owed;
     private final AttemptRecorder attempts;
     private final ArchivePolicy archive;
+    private final ArchiveCostEstimator archiveCost;
 
     MessageBatchService(
             StandardMessageProcessor standard,
@@ -75,7 +76,8 @@ class MessageBatchService {
             CommitOrder commitOrder,
             TakeBackRegistry owed,
             AttemptRecorder attempts,
-            ArchivePolicy archive) {
+            ArchivePolicy archive,
+            ArchiveCostEstimator archiveCost) {
         this.standard = standard;
         this.fifo = fifo;
         this.active = active;
@@ -88,6 +90,7 @@ class MessageBatchService {
         this.owed = owed;
         this.attempts = attempts;
         this.archive = archive;
+        this.archiveCost = archiveCost;
     }
 
     /**
@@ -288,6 +291,9 @@ class MessageBatchService {
                 throw new QueueChangedException();
             }
         }
+        int delivered =
+                result.deliveriesByReceiver().stream().mapToInt(List::size).sum();
+        archiveCost.delivered(job.requiredRequest().queue(), delivered, result.bytes());
         job.claimed(result, memory);
     }
 

@@ -20,20 +20,26 @@ final class SettleJob extends MessageJob<List<Settled>> {
     private final Queue queue;
     private final ReceiptRule rule;
     private final @Nullable List<VisibilityChange> changes;
+    private final long archivedBytes;
     private final Consumer<List<Settled>> onCommit;
 
-    /** @param changes one for each receipt, or null to delete */
+    /**
+     * @param changes one for each receipt, or null to delete
+     * @param archivedBytes an estimate of what it copies to the archive
+     */
     SettleJob(
             Queue queue,
             List<Receipt> receipts,
             @Nullable List<VisibilityChange> changes,
             ReceiptRule rule,
+            long archivedBytes,
             Consumer<List<Settled>> onCommit) {
         super(queue.id());
         this.queue = queue;
         this.receipts = receipts;
         this.changes = changes;
         this.rule = rule;
+        this.archivedBytes = archivedBytes;
         this.onCommit = onCommit;
     }
 
@@ -76,6 +82,11 @@ final class SettleJob extends MessageJob<List<Settled>> {
     @Override
     protected int rows() {
         return receipts.size();
+    }
+
+    @Override
+    protected long bytes() {
+        return archivedBytes;
     }
 
     @Override

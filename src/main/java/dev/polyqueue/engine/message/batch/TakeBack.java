@@ -75,7 +75,7 @@ final class TakeBack {
         }
         List<VisibilityChange> takeBacks =
                 current.stream().map(VisibilityChange::takeBack).toList();
-        return new SettleJob(queue, current, takeBacks, ReceiptRule.ONCE, settled -> {
+        return new SettleJob(queue, current, takeBacks, ReceiptRule.ONCE, 0, settled -> {
             List<Settled> all = new ArrayList<>(Collections.nCopies(changes.size(), Settled.GONE));
             for (int i = 0; i < positions.size(); i++) {
                 all.set(positions.get(i), settled.get(i));

@@ -59,7 +59,7 @@ public record NewFifoDelivery(
                 now,
                 NO_RECEIVES,
                 NEVER,
-                null,
+                routed.source(),
                 PackedAttributes.pack(message.attributes()),
                 message.body(),
                 routed.attempts());

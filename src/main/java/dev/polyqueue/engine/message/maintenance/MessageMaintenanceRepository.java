@@ -155,6 +155,7 @@ class MessageMaintenanceRepository {
                     "fifo_deduplication",
                     "moved_delivery",
                     "dead_letter_address",
+                    "latest_replay",
                     "receive_attempt")
             .map("""
                     DELETE FROM %1$s WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
@@ -194,6 +195,13 @@ class MessageMaintenanceRepository {
               SELECT ctid FROM dead_letter_address
               WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
+            """);
+
+    private static final String OLD_REPLAYS = MessageSql.expand("""
+            DELETE FROM latest_replay WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
+              SELECT ctid FROM latest_replay
+              WHERE ${inShard(queue_id)} AND recorded_at > :from AND recorded_at <= :until
+              ORDER BY recorded_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """);
 
     /** Reads the next entries of {@code moved_delivery}, and whether each delivery is still at that position. */
@@ -384,6 +392,10 @@ class MessageMaintenanceRepository {
 
     int deleteDeadLetterAddresses(Shard<MaintainedConsumerGroup> shard, long expiredUntil) {
         return deleteBetween(shard.sql(jdbc, OLD_DEAD_LETTER_ADDRESSES), 0, expiredUntil);
+    }
+
+    int deleteReplayRecords(Shard<MaintainedConsumerGroup> shard, long recordedUntil) {
+        return deleteBetween(shard.sql(jdbc, OLD_REPLAYS), 0, recordedUntil);
     }
 
     int deleteMessageGroups(Shard<MaintainedConsumerGroup> shard, long emptiedFrom, long until) {

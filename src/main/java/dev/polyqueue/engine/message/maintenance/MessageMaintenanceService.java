@@ -18,6 +18,7 @@ import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,9 @@ public class MessageMaintenanceService {
     private static final long LATE_WRITES_MILLIS = 10_000;
     private static final long EMPTY_GROUP_MILLIS = 10_000;
     private static final Move BEFORE_ALL_MOVES = new Move(0, 0, 0, true);
+
+    /** Longer than any API keeps a message. */
+    private static final long REPLAY_RECORD_MILLIS = Duration.ofDays(15).toMillis();
 
     private final MessageMaintenanceRepository repository;
     private final MessageGroupRepository messageGroups;
@@ -183,13 +187,14 @@ public class MessageMaintenanceService {
         return removed;
     }
 
-    /** Forgets where dead letters went, once no late delete is expected any more. */
+    /** Forgets where dead letters went once no late delete is expected, and the replays that must have expired. */
     public int removeOldDeadLetterAddresses() {
         long now = clocks.service().now();
         return sum(remove(
                 Stream.concat(consumerGroups(false).stream(), consumerGroups(true).stream())
                         .toList(),
-                shard -> repository.deleteDeadLetterAddresses(shard, now)));
+                shard -> repository.deleteDeadLetterAddresses(shard, now)
+                        + repository.deleteReplayRecords(shard, now - REPLAY_RECORD_MILLIS)));
     }
 
     /** Removes the entries of {@code moved_delivery} whose deliveries are gone. */

@@ -31,6 +31,11 @@ public record MessagePosition(
         return bucket;
     }
 
+    /** The ID that an archived message shares with its replays. */
+    public long originId() {
+        return Long.parseLong(messageGroup);
+    }
+
     public ArchiveKey archiveKey() {
         return new ArchiveKey(visibleAt, id);
     }

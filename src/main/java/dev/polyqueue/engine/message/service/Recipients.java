@@ -25,7 +25,7 @@ final class Recipients {
     RoutedMessage route(SendRequest request, NewMessage message) {
         ConsumerGroup only = request.recipient();
         List<ConsumerGroup> recipients = only == null ? of(request.queue(), message) : List.of(only);
-        return new RoutedMessage(request.queue(), message, recipients, only != null, request.attempts());
+        return new RoutedMessage(request.queue(), message, recipients, only != null, request.attempts(), null);
     }
 
     /** The enabled consumer groups whose filter selects the message, in the order of the queue's consumer groups. */

@@ -65,7 +65,7 @@ public class DeliveryRepository {
                     unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:channel::text[]),
                     unnest(array_replace(:messageGroupHash::int8[], ${noMessageGroup}, NULL)),
                     unnest(:attributes::bytea[]), unnest(:body::bytea[]), unnest(:attempts::bytea[]),
-                    DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT, DEFAULT)
+                    DEFAULT, DEFAULT, DEFAULT, unnest(:sources::text[]), DEFAULT, DEFAULT)
             """, Map.of("noMessageGroup", NewDelivery.NO_MESSAGE_GROUP));
 
     private static final String INSERT_PAYLOADS = """
@@ -447,6 +447,7 @@ public class DeliveryRepository {
                     .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
                     .param("attributes", bytes(rows, NewDelivery::attributes))
                     .param("body", bytes(rows, NewDelivery::body))
+                    .param("sources", texts(rows, NewDelivery::source))
                     .param("attempts", bytes(rows, row -> row.attempts().packed()))
                     .update();
         }

@@ -30,7 +30,8 @@ public record NewDelivery(
         long messageGroupHash,
         byte @Nullable [] attributes,
         byte @Nullable [] body,
-        Attempts attempts) {
+        Attempts attempts,
+        @Nullable String source) {
 
     public static final long NO_MESSAGE_GROUP = 0;
 
@@ -67,7 +68,8 @@ public record NewDelivery(
                 messageGroupHash(message),
                 attributes,
                 body,
-                routed.attempts());
+                routed.attempts(),
+                routed.source());
     }
 
     /**
@@ -85,7 +87,8 @@ public record NewDelivery(
                 messageGroupHash,
                 row.attributes(),
                 row.body(),
-                Attempts.NONE);
+                Attempts.NONE,
+                null);
     }
 
     /** An empty message that belongs to no queue, for finding out whether messages can be stored. */
@@ -102,7 +105,8 @@ public record NewDelivery(
                 NO_MESSAGE_GROUP,
                 null,
                 new byte[0],
-                Attempts.NONE);
+                Attempts.NONE,
+                null);
     }
 
     DeliveryKey key() {

@@ -57,6 +57,15 @@ class MessageMaintenanceRepositoryIT {
     }
 
     @Test
+    void aReplaysRecordStaysUntilItIsOldAndIsNotLocked() {
+        jdbc.execute("INSERT INTO latest_replay SELECT 1, n, n, n, n, 1 FROM generate_series(1, 3) AS n");
+
+        try (HeldLock other = HeldLock.on(DATABASE, "latest_replay WHERE origin_id = 1")) {
+            assertThat(repository.deleteReplayRecords(QUEUE, 2)).isOne();
+        }
+    }
+
+    @Test
     void anEmptyMessageGroupThatASendHasLockedIsSkipped() {
         jdbc.execute(MessageSql.expand("""
                 INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, first_sequence, ready_at)

@@ -170,7 +170,10 @@ public final class SqsSection implements ApiSection {
         private static Change<Queue> change(DeclaredQueue queue, Queue present, Edits edits, EngineServices engine) {
             String retention = QueueAttribute.MESSAGE_RETENTION_PERIOD.wireName();
             QueueDefinition declared = queue.draft().definition();
-            return new QueueChange(queue, present, edits.keepingMessages(retention, present, declared))
+            return new QueueChange(
+                            queue,
+                            present,
+                            edits.keepingMessages(retention, present, declared).keepingArchive(present, declared))
                     .in(engine.queues())
                     .losing(retention, () -> Losses.ofRetention(present, declared, engine))
                     .losing(ArchivePeriod.KEY, () -> Losses.ofArchive(present, declared, engine));
