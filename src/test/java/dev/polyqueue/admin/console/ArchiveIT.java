@@ -260,7 +260,7 @@ class ArchiveIT {
             client.sqs.purgeQueue(purge -> purge.queueUrl(client.urlOf("orders")));
             client.passThrough(client.urlOf("orders"), "after");
             long queueId = idOfQueue(client);
-            await().until(() -> rows("discarded_consumer_group", queueId) == 0);
+            awaitCleanup(queueId);
             assertThat(queue.archived("")).containsExactlyInAnyOrder("before", "after");
 
             client.sendJson("POST", "/_polyqueue/reset?account=" + client.account, "");
@@ -269,8 +269,19 @@ class ArchiveIT {
             assertThat(queue.archived("")).containsExactly("again");
 
             client.status("DELETE", "/orders");
-            await().until(() -> rows("archived_message", queueId) + rows("archive_usage", queueId) == 0);
+            awaitCleanup(queueId);
+            assertThat(rows("archived_message", queueId) + rows("archive_usage", queueId))
+                    .isZero();
         }
+    }
+
+    /** The cleanup takes the oldest first, and other tests discard thousands of groups. */
+    private static void awaitCleanup(long queueId) {
+        TestServer.shared()
+                .database()
+                .jdbc()
+                .update("UPDATE discarded_consumer_group SET since = 0 WHERE queue_id = ?", queueId);
+        await().until(() -> rows("discarded_consumer_group", queueId) == 0);
     }
 
     private static long idOfQueue(ConsoleClient client) {
