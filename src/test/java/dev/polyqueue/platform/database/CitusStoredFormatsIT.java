@@ -18,7 +18,9 @@ class CitusStoredFormatsIT {
     void distributedTablesAreMigrated(StoredFormat format) throws IOException {
         CitusCluster citus = CitusCluster.get();
         TestDatabase database = citus.newPlainDatabase();
-        String distribute = Files.readString(Path.of("db/migration/R__distribute.sql"));
+        // As the releases had it, without the tables that came later
+        String distribute = Files.readString(Path.of("db/migration/R__distribute.sql"))
+                .replaceFirst(", 'dead_letter_address'[^]]*", "");
 
         StoredFormatsIT.assertOpensWhole(format, database, () -> {
             citus.install(database, citus.workers());
