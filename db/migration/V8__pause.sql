@@ -1,6 +1,7 @@
 -- A paused consumer group delivers nothing until the given time, by its account's clock. 0 means no pause, and the
 -- largest bigint "until it is resumed". A queue's pause covers its consumer groups, but not their dead-letter groups.
-ALTER TABLE queue ADD COLUMN paused_until bigint NOT NULL DEFAULT 0;
+-- Null means 0. Reading a default locks its table, so a start's schema check would wait for any lock on queue.
+ALTER TABLE queue ADD COLUMN paused_until bigint;
 ALTER TABLE consumer_group ADD COLUMN paused_until bigint NOT NULL DEFAULT 0;
 
 -- The later of both times. Claims read it, so a pause also holds on a server that has not heard of it.

@@ -90,7 +90,7 @@ class QueueEntity {
 
     private Instant createdAt;
     private Instant modifiedAt;
-    private long pausedUntil;
+    private Long pausedUntil;
 
     /**
      * A send compares this with the version of its cached queue. It is not a {@code @Version}, because it must also
@@ -181,7 +181,7 @@ class QueueEntity {
         Stream<Pause> ofGroups = consumerGroups.stream()
                 .map(group -> new Pause(group.name(), group.pausedUntil()))
                 .sorted(Comparator.comparing(Pause::consumerGroup));
-        return Stream.concat(Stream.of(new Pause(null, pausedUntil)), ofGroups)
+        return Stream.concat(Stream.of(new Pause(null, pausedUntil == null ? 0 : pausedUntil)), ofGroups)
                 .filter(pause -> pause.until() != Pause.NONE)
                 .toList();
     }

@@ -26,7 +26,7 @@ class MigrationChecksumsTest {
             Map.entry("V5__receive_identity.sql", "39f928b8"),
             Map.entry("V6__named_files.sql", "87ecde48"),
             Map.entry("V7__attempts.sql", "d6cc6c60"),
-            Map.entry("V8__pause.sql", "e0cf2b66"),
+            Map.entry("V8__pause.sql", "41d4405a"),
             Map.entry("V9__archive.sql", "41024001"));
 
     @Test
