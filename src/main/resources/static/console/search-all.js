@@ -71,8 +71,7 @@ async function stored(parameters, after, limit) {
         consumerGroup && !dead && span({ class: 'note' }, ` › ${consumerGroup}`),
         message.archived &&
           span({ class: 'note' }, ' · finished ', when(message.archived.finished, ago(now, message.archived.finished))),
-        ' ',
-        replayTag(message),
+        replayTag(message) && [' ', replayTag(message)],
       ],
       api,
       account,
