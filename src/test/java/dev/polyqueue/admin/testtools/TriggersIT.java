@@ -9,6 +9,7 @@ import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +104,10 @@ class TriggersIT extends TriggerFixture {
 
     @Test
     void aHandlerMustBeOnAHostThatPushesMayReach() {
-        Reply refused = post("queues/orders/triggers", "{'endpoint':'http://169.254.169.254/invocations'}");
+        Reply refused = post(
+                "queues/orders/triggers",
+                "{'endpoint':'http://0.0.0.0:%d/invocations'}"
+                        .formatted(URI.create(endpoint.url()).getPort()));
 
         assertThat(failure(refused, 409, "HandlerNotReached")).contains("POLYQUEUE_PUSH_HOSTS");
         assertThat(countAttached()).isZero();
