@@ -24,8 +24,9 @@ final class Archives {
                      convert_to(rpad(i || '.0', %d, '.'), 'UTF8')
               FROM target, generate_series(1, ?) AS i
               RETURNING bytes)
-            INSERT INTO archive_usage (queue_id, archive_id, entry, messages, bytes, period_ms, evicted_until)
-            SELECT queue_id, consumer_group_id, 0, messages, bytes, archive_ms, 0
+            INSERT INTO archive_usage (queue_id, archive_id, entry, messages, bytes, period_ms, evicted_until,
+                                       dropped_from, dropped_until)
+            SELECT queue_id, consumer_group_id, 0, messages, bytes, archive_ms, 0, 0, 0
             FROM target, (SELECT count(*) AS messages, sum(bytes) AS bytes FROM added) AS total
             """.formatted(Message.BYTES);
 
@@ -37,7 +38,7 @@ final class Archives {
         try (Client client = deployment.connect()) {
             client.call(new Request(
                     "PATCH",
-                    "/_polyqueue/queues/" + nameOf(queues),
+                    "/_polyqueue/queues/" + nameOf(queues) + "?account=default",
                     "Content-Type: application/json\r\n",
                     "{\"archive\":\"" + PERIOD.toDays() + "d\"}"));
         }
