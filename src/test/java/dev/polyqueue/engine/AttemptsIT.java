@@ -241,7 +241,7 @@ class AttemptsIT {
             CompletableFuture<?> amended = deletes
                     ? engine.messages.delete(route.source(), List.of(receipt), ReceiptRule.IN_FLIGHT)
                     : engine.messages.recordFailure(route.source(), List.of(receipt), "out of memory");
-            frozen.awaitWaiter();
+            frozen.awaitWaiterOnAnyNode();
 
             engine.sendFifo(route.source(), "order", "next", "next");
             assertThat(engine.receive(route.source(), 1)).hasSize(1);

@@ -56,6 +56,13 @@ public final class HeldLock implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** Waits until a backend on any Citus node waits for these locks. */
+    public void awaitWaiterOnAnyNode() {
+        await("a backend that waits for the lock")
+                .pollInterval(Duration.ofMillis(20))
+                .until(this::hasWaiterOnAnyNode);
+    }
+
     /** The process ID of a backend on the same node that waits for these locks now. */
     public Optional<Integer> waiter() {
         return database
