@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.polyqueue.platform.postgres.RunningPostgres;
+import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
+import dev.polyqueue.testing.TestDatabase;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,6 +112,43 @@ class SmallDiskIT {
         assertThat(drain(queue)).isEqualTo(accepted);
         sendWhenAccepted(queue);
         drain(queue);
+    }
+
+    @Test
+    void anArchiveGivesWayToABacklogEvenDuringABackup() {
+        String queue = Clients.createQueue(sqs, "archiving");
+        String console = server.url() + "/_polyqueue/queues/archiving?account=default";
+        Http.send(Http.request(console)
+                .header("Content-Type", "application/json")
+                .method("PATCH", BodyPublishers.ofString("{\"archive\":\"7d\"}")));
+        RunningPostgres postgres = RunningPostgres.find(disk.path());
+        TestDatabase database = new TestDatabase("polyqueue", postgres.url(), postgres.user(), postgres.password());
+
+        disk.resize(400);
+        try (HeldLock backup = new HeldLock(database, "LOCK TABLE archived_message IN ACCESS SHARE MODE")) {
+            try {
+                await().atMost(PATIENCE).until(() -> {
+                    sendWhenAccepted(queue);
+                    drain(queue);
+                    return Clients.gauge(server.url(), "polyqueue_archive_messages") > 0;
+                });
+                assertThat(Clients.gauge(server.url(), "polyqueue_archive_limit_bytes"))
+                        .isLessThan(200 << 20);
+                backup.execute("SELECT 'still connected'");
+            } finally {
+                disk.resize(200);
+            }
+
+            int accepted = fill(queue, 80);
+
+            await().atMost(PATIENCE).until(() -> server.output().contains("reader of the archives was disconnected"));
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            Sql.run(database, "SELECT id FROM archived_message").isEmpty());
+            assertThat(drain(queue)).isEqualTo(accepted);
+        } finally {
+            Http.send(Http.request(console).DELETE());
+        }
     }
 
     /** The table's file cannot shrink while the last message is at its end. */

@@ -23,6 +23,12 @@ public record SmallDisk(Path path) implements AutoCloseable {
         }
     }
 
+    public void resize(int megabytes) {
+        if (!succeeds("mount", "-o", "remount,size=" + megabytes + "m", path.toString())) {
+            throw new IllegalStateException("Cannot resize " + path);
+        }
+    }
+
     @Override
     public void close() {
         succeeds("umount", "--lazy", path.toString());

@@ -116,6 +116,12 @@ public class ArchiveRepository {
 
     private static final String FILE_BYTES = "SELECT pg_total_relation_size('archived_message')";
 
+    private static final String END_READERS = """
+            SELECT count(pg_terminate_backend(pid)) FROM pg_locks JOIN pg_stat_activity AS reader USING (pid)
+            WHERE relation = 'archived_message'::regclass AND reader.datname = current_database()
+              AND backend_type = 'client backend' AND application_name <> current_setting('application_name')
+            """;
+
     private static final String TRUNCATE = "TRUNCATE archived_message";
 
     /** @param entries the number of its rows in {@code archive_usage} */
@@ -359,6 +365,11 @@ public class ArchiveRepository {
     /** The disk space that all archives take. Not for Citus. */
     long fileBytes() {
         return jdbc.sql(FILE_BYTES).query(Long.class).single();
+    }
+
+    /** Disconnects the programs, such as a backup, that would delay {@link #truncate}, and returns their number. */
+    long endReaders() {
+        return jdbc.sql(END_READERS).query(Long.class).single();
     }
 
     /** Evicts all messages of all archives, and returns their number. Not for Citus. */

@@ -207,6 +207,9 @@ public class ArchiveService {
     @Scheduled(fixedDelay = 1, initialDelay = 1, timeUnit = TimeUnit.SECONDS)
     void giveWayToSends() {
         if (shortage.isSerious() && transactions.call(repository::fileBytes) > EMPTY_FILE_BYTES) {
+            if (disk.isAboutToRefuse() && transactions.call(repository::endReaders) > 0) {
+                log.warn("The disk is nearly full, so a backup or another reader of the archives was disconnected");
+            }
             long messages = transactions.call(() -> repository.truncate(clocks::now));
             evicted.add(messages);
             log.warn("The disk is nearly full, so all {} archived messages were deleted to make room", messages);
