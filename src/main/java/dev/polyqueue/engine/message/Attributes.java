@@ -29,6 +29,10 @@ public record Attributes(
         this(user, system, null);
     }
 
+    public Attributes withSystem(Map<String, String> newSystem) {
+        return new Attributes(user, newSystem, replayOf);
+    }
+
     /** The size of the values of the user attributes. */
     public long valueBytes() {
         long bytes = 0;

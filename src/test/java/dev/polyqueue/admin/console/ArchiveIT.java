@@ -73,6 +73,23 @@ class ArchiveIT {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void aMessageThatWasHiddenBeforeItExpiredIsKeptForTheWholePeriod(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send(ORDER);
+            queue.advance("40m");
+            assertThat(queue.receive()).hasSize(1);
+
+            queue.advance("7d");
+            queue.advance("30m");
+
+            assertThat(queue.archived("outcome=expired")).containsExactly(ORDER);
+            queue.advance("1h");
+            assertThat(queue.archived("")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"SQS", "SQS_FIFO", "MNS"})
     void aBacklogThatAShorterRetentionExpiresIsKeptForTheWholePeriod(Kind kind) {
         try (ArchivingQueue queue = new ArchivingQueue(kind)) {

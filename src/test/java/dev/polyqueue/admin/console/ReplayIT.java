@@ -241,6 +241,9 @@ class ReplayIT {
 
             assertThat(causeOfFirst(client, dead)).isEqualTo(cause).isNotEqualTo("unknown");
             assertThat(act(client, dead, "redrive", "")).isOne();
+            assertThat(client.get(queue.path("/messages")).at("/messages/0").has("replayOf"))
+                    .as("a redrive keeps the origin")
+                    .isTrue();
             assertThat(queue.consume()).containsExactly("poison");
         }
     }

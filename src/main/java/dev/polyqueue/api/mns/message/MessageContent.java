@@ -96,14 +96,13 @@ public record MessageContent(byte[] body, Attributes attributes) {
         Map<String, String> system = new HashMap<>(attributes.system());
         system.remove(PRIORITY);
         if (group == null) {
-            return new NewMessage(
-                    body, new Attributes(attributes.user(), system), delayMillis, priority, null, null, null);
+            return new NewMessage(body, attributes.withSystem(system), delayMillis, priority, null, null, null);
         }
         if (priority != Limits.DEFAULT_PRIORITY) {
             system.put(PRIORITY, Integer.toString(priority));
         }
         String name = group.length() > MAX_GROUP_NAME ? Digest.of(group.getBytes(StandardCharsets.UTF_8)) : group;
-        return new NewMessage(body, new Attributes(attributes.user(), system), delayMillis, 0, null, name, null);
+        return new NewMessage(body, attributes.withSystem(system), delayMillis, 0, null, name, null);
     }
 
     /** The priority that a stored message was sent with. */

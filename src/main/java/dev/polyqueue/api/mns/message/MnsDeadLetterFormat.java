@@ -1,7 +1,6 @@
 package dev.polyqueue.api.mns.message;
 
 import dev.polyqueue.api.mns.Ids;
-import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.deadletter.DeadLetterFormat;
@@ -45,8 +44,8 @@ class MnsDeadLetterFormat implements DeadLetterFormat {
     }
 
     private static NewMessage moved(Message message, Map<String, String> system, Queue queue) {
-        MessageContent content = new MessageContent(
-                message.body(), new Attributes(message.attributes().user(), system));
+        MessageContent content =
+                new MessageContent(message.body(), message.attributes().withSystem(system));
         return content.toForwardedMessage(queue, 0, MessageContent.priority(message), message.id());
     }
 }

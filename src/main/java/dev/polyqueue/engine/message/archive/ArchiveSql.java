@@ -16,8 +16,9 @@ public final class ArchiveSql {
     private static final String RESULT = "\nSELECT ";
 
     /**
-     * An expired message has finished at the end of its retention period, however late it is removed, but not before
-     * the queue got its settings. Otherwise a shorter retention would date a backlog beyond the archive's period.
+     * An expired message has finished when its removal was due, however late that runs, but not before the queue got
+     * its settings. An earlier time could date a dead letter, or a backlog after a shorter retention, beyond the
+     * archive's period.
      */
     private static final String ARCHIVE_GONE = """
             ,
@@ -27,7 +28,8 @@ public final class ArchiveSql {
                                             attributes, body, attempts, bytes, replays)
               SELECT gone.queue_id, archive.id,
                      least(archive.now, CASE WHEN :outcome::text = 'EXPIRED'
-                                             THEN greatest(gone.sent_at + archive.retention, archive.modified_at) END),
+                                             THEN greatest(greatest(gone.sent_at, gone.visible_at) + archive.retention,
+                                                           archive.modified_at) END),
                      gone.id, :outcome::text, gone.sent_at, gone.first_received_at, gone.receive_count, gone.source,
                      ${order}, content.attributes, content.body, gone.attempts,
                      ${rowBytes} + ${bytesOf(content)} + coalesce(octet_length(gone.attempts), 0), 0
