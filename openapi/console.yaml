@@ -6,6 +6,19 @@ info:
     The web console at `/console/` sends these requests. To learn who can send them, see
     `docs/operations/access-control.md` in the source code. Viewing messages does not change them. With
     `POLYQUEUE_CONSOLE=read-only`, requests that make changes fail with status 403.
+
+    To retry a change safely after a lost answer, give it an `Idempotency-Key` header with a new random value of up to
+    255 characters, and repeat the same request. It then happens once, on any server. The test tools take the header
+    too. Keys belong to their user, and last for 24 hours, or until newer ones take 100 MiB, at 1 KiB or more each.
+
+    | Response to a retry | Meaning |
+    | --- | --- |
+    | The first response, with `Idempotent-Replayed: true` | The change was made before |
+    | 409 `InProgress` | The first attempt is still running. Retry later |
+    | 409 `OutcomeUnknown` | A server or the database failed during the change, which is not repeated |
+    | 422 `IdempotencyKeyReused` | The key belongs to another request |
+    | 507 `KeyNotStored` | The database's disk is full. Nothing was changed. Deletions work without a key |
+    | Any other | The earlier attempts changed nothing, or the server could not look them up. Keep the key |
   license:
     name: Apache 2.0
     identifier: Apache-2.0
@@ -3935,7 +3948,14 @@ components:
         stoppedAt:
           type: integer
           format: int32
-          description: The first line that was not sent because the database did not respond; absent if the import finished
+          description: "The line at which a failure stopped the import; absent if it finished. Continue from that line, with a new `Idempotency-Key`"
+        stoppedBecause:
+          type: string
+          description: What the failure was
+        unknownThrough:
+          type: integer
+          format: int32
+          description: "Present if the lines from `stoppedAt` to this one may have been stored, all or none"
       required:
       - differences
       - leftOut

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.DefinitionLimitException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.http.HttpServletRequest;
@@ -65,7 +66,7 @@ class InvalidRequestAdvice {
         }
         return failure instanceof QueueNotFoundException
                 ? Problem.of(404, "NotFound", "The queue was just deleted")
-                : Problem.of(503, "Unavailable", "The database is not responding. Try again");
+                : Problem.of(503, "Unavailable", Outage.explain(failure));
     }
 
     @ExceptionHandler

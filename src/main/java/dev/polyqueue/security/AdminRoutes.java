@@ -43,7 +43,7 @@ public final class AdminRoutes {
     private static final RequestMatcher PLANS = pathPattern(HttpMethod.POST, "/_polyqueue/queue-file/plan");
 
     /** The {@link #CHANGES} that need an operator. */
-    static final RequestMatcher WRITES = request -> CHANGES.matches(request) && !PLANS.matches(request);
+    public static final RequestMatcher WRITES = request -> CHANGES.matches(request) && !PLANS.matches(request);
 
     private AdminRoutes() {}
 }

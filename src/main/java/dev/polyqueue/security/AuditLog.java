@@ -61,6 +61,8 @@ public class AuditLog {
     /** The request attribute with the fields that a controller has {@linkplain #note noted}. */
     private static final String NOTES = AuditLog.class.getName() + ".notes";
 
+    private static final String RETRY = AuditLog.class.getName() + ".retry";
+
     private static final int MAX_VALUE_LENGTH = 400;
     private static final int MAX_FILTER_CONDITIONS = 50;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
@@ -115,6 +117,11 @@ public class AuditLog {
     public static void note(HttpServletRequest request, String name, Object value) {
         Object before = Objects.requireNonNullElse(request.getAttribute(NOTES), "");
         request.setAttribute(NOTES, before + " " + name + "=" + safe(value.toString()));
+    }
+
+    /** Makes a request's line begin with {@code retry}, because an earlier line already stands for its change. */
+    public static void markAsRetry(HttpServletRequest request) {
+        request.setAttribute(RETRY, true);
     }
 
     /** Who has sent a request to the console, for {@link #origin}. */
@@ -180,9 +187,15 @@ public class AuditLog {
         }
         // On an open server, every test would otherwise log its clock changes and resets
         Level level = !mode.isSecured() && AdminRoutes.TEST_TOOLS.matches(request) ? Level.DEBUG : Level.INFO;
+        String kind = AdminRoutes.CHANGES.matches(request) ? "change" : "export";
         String line = describe(request);
         IntConsumer write = status -> log.atLevel(level)
-                .log("{}{} status={}", line, Objects.requireNonNullElse(request.getAttribute(NOTES), ""), status);
+                .log(
+                        "{} {}{} status={}",
+                        request.getAttribute(RETRY) == null ? kind : "retry",
+                        line,
+                        Objects.requireNonNullElse(request.getAttribute(NOTES), ""),
+                        status);
         try {
             chain.doFilter(request, response);
         } catch (AccessDeniedException refused) {
@@ -209,7 +222,6 @@ public class AuditLog {
 
     private static String describe(HttpServletRequest request) {
         StringJoiner line = new StringJoiner(" ")
-                .add(AdminRoutes.CHANGES.matches(request) ? "change" : "export")
                 .add(caller(request))
                 .add("method=" + safe(request.getMethod()))
                 .add("path="

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,7 +70,8 @@ class LoginIT {
 
     private static Path writeUsers(String more) throws IOException {
         return Files.writeString(
-                directory.resolve("keys.yaml"), TestUsers.YAML + TestUsers.entry("busy", "viewer") + more);
+                directory.resolve("keys.yaml"),
+                TestUsers.YAML + TestUsers.entry("busy", "viewer") + TestUsers.entry("oscar", "operator") + more);
     }
 
     private Response send(RawRequest request) {
@@ -322,6 +324,27 @@ class LoginIT {
                         "login-failed user=- address=" + address,
                         "login " + victor)
                 .doesNotContain("hush-"));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void onlyItsAuthorizedUserCanRetryAChangeWhichIsLoggedOnce(CapturedOutput log) {
+        Supplier<RawRequest> create = () -> createQueue("retried").with("Idempotency-Key", "one-key");
+
+        assertThat(send(TestUsers.OPERATOR, create.get()).status()).isEqualTo(201);
+        String session = logIn(TestUsers.OPERATOR);
+        assertThat(send(withToken(create.get(), session)).status()).isEqualTo(201);
+
+        assertThat(send(create.get().with("Cookie", session)).status())
+                .as("without the CSRF token")
+                .isEqualTo(403);
+        assertThat(send(TestUsers.VIEWER, create.get()).status()).isEqualTo(403);
+        assertThat(send("oscar", create.get()).text()).contains("already exists");
+        assertThat(log.getOut().lines().filter(line -> line.endsWith("name=retried status=201")))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("change user=olivia"),
+                        line -> assertThat(line).contains("retry user=olivia"));
     }
 
     @Test

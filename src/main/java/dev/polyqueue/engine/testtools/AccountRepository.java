@@ -34,6 +34,7 @@ class AccountRepository {
             UNION SELECT account FROM account_clock UNION SELECT account FROM test_account
             UNION SELECT account FROM remote_function UNION SELECT account FROM event_source_mapping
             UNION SELECT account FROM created_function UNION SELECT account FROM deleted_resource
+            UNION SELECT account FROM idempotency_key WHERE account IS NOT NULL AND status IS NOT NULL
             """;
 
     private static final String DELETE_MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
@@ -77,6 +78,10 @@ class AccountRepository {
             """;
 
     private static final String DELETE_BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
+
+    /** Keeps the keys without an answer, such as that of the request that resets or deletes the account. */
+    private static final String DELETE_IDEMPOTENCY_KEYS =
+            "DELETE FROM idempotency_key WHERE account = :account AND status IS NOT NULL";
 
     static final String TOPICS = "SELECT id FROM topic WHERE account = :account ORDER BY id";
 
@@ -141,6 +146,7 @@ class AccountRepository {
         deleteFunctions(account, true);
         deleteFunctions(account, false);
         jdbc.sql(DELETE_REST).param("account", account).update();
+        jdbc.sql(DELETE_IDEMPOTENCY_KEYS).param("account", account).update();
     }
 
     /**
@@ -157,6 +163,7 @@ class AccountRepository {
                 versions(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
         discardPushes(account);
         deleteFunctions(account, true);
+        jdbc.sql(DELETE_IDEMPOTENCY_KEYS).param("account", account).update();
         active.activateAll(raised.keySet());
         Map<Long, Map<String, Integer>> groupIds = new HashMap<>();
         jdbc.sql(GROUP_IDS).param("account", account).query((RowCallbackHandler)

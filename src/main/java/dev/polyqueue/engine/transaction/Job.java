@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.transaction;
 
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
@@ -98,10 +99,13 @@ public abstract class Job<T> {
     }
 
     final void fail(EngineException failure) {
+        EngineException reported = failure;
         if (result != null) {
             outcomeUnknown(result);
+        } else if (failure instanceof StoreUnavailableException outage) {
+            reported = outage.asRolledBack();
         }
         rolledBack();
-        future.completeExceptionally(failure);
+        future.completeExceptionally(reported);
     }
 }

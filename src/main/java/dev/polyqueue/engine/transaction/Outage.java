@@ -158,6 +158,12 @@ public enum Outage {
         return summary + ": " + reason(failure) + ". " + advice + ".";
     }
 
+    /** Tells a user why the database has failed a request, without PostgreSQL's error message. */
+    public static String explain(Throwable failure) {
+        Outage outage = of(failure);
+        return outage == null ? "The database is not responding" : outage.summary + ". " + outage.advice;
+    }
+
     /** The first line of PostgreSQL's error message. */
     public static String reason(Throwable failure) {
         SQLException sql = sql(failure);

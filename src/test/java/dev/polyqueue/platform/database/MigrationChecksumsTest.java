@@ -27,7 +27,8 @@ class MigrationChecksumsTest {
             Map.entry("V6__named_files.sql", "87ecde48"),
             Map.entry("V7__attempts.sql", "d6cc6c60"),
             Map.entry("V8__pause.sql", "41d4405a"),
-            Map.entry("V9__archive.sql", "41024001"));
+            Map.entry("V9__archive.sql", "41024001"),
+            Map.entry("V10__idempotency_key.sql", "a276011a"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param refusals the first 1,000 rejected lines, with the reasons
  * @param leftOut the fields that were dropped because this queue does not support them
  * @param differences what else the stored messages could not keep, besides their IDs and send times
- * @param stoppedAt the first line that was not sent because the database did not respond; absent if the import
- *     finished
+ * @param stoppedAt the line at which a failure stopped the import; absent if it finished. Continue from that line, with
+ *     a new {@code Idempotency-Key}
+ * @param stoppedBecause what the failure was
+ * @param unknownThrough present if the lines from {@code stoppedAt} to this one may have been stored, all or none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record Imported(
@@ -24,7 +26,9 @@ record Imported(
         List<Refusal> refusals,
         Set<Field> leftOut,
         List<DifferenceCount> differences,
-        @Nullable Integer stoppedAt) {
+        @Nullable Integer stoppedAt,
+        @Nullable String stoppedBecause,
+        @Nullable Integer unknownThrough) {
 
     /** @param messages how many of the stored messages differ in this way */
     record DifferenceCount(ImportDifference kind, int messages) {}

@@ -4,7 +4,9 @@ import dev.polyqueue.admin.console.send.ImportConverter.Converted;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.text.TextFile;
@@ -16,10 +18,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends the messages of an export file to a queue. Invalid lines are reported and skipped. */
@@ -97,20 +99,27 @@ class MessageImportService {
             return valid;
         }
 
-        /** Sends the lines in batches, and stops at the first batch that the database fails to store. */
+        /** Sends the lines in batches, until one fails. After a stored batch, that is no error. */
         Imported send(List<Line> lines) {
             for (int begin = 0; begin < lines.size(); begin += MAX_PER_STEP) {
                 List<Line> batch = lines.subList(begin, Math.min(lines.size(), begin + MAX_PER_STEP));
                 try {
                     sendBatch(batch);
-                } catch (CompletionException outage) {
-                    if (EngineException.causeOf(outage) instanceof EngineException) {
-                        return result(batch.get(0).number());
+                } catch (EngineException | InvalidRequestException failure) {
+                    if (begin == 0) {
+                        throw failure;
                     }
-                    throw outage;
+                    return stopped(batch, failure);
                 }
             }
-            return result(null);
+            return result(null, null, null);
+        }
+
+        private Imported stopped(List<Line> batch, RuntimeException failure) {
+            int first = batch.getFirst().number();
+            return failure instanceof StoreUnavailableException
+                    ? result(first, Outage.explain(failure), batch.getLast().number())
+                    : result(first, StringUtils.capitalize(String.valueOf(failure.getMessage())), null);
         }
 
         private void sendBatch(List<Line> batch) {
@@ -131,7 +140,8 @@ class MessageImportService {
             }
         }
 
-        private Imported result(@Nullable Integer stoppedAt) {
+        private Imported result(
+                @Nullable Integer stoppedAt, @Nullable String stoppedBecause, @Nullable Integer unknownThrough) {
             List<Refusal> first = refused.stream()
                     .sorted(Comparator.comparingInt(Refusal::line))
                     .limit(MAX_REFUSALS)
@@ -144,7 +154,9 @@ class MessageImportService {
                     differences.entrySet().stream()
                             .map(each -> new Imported.DifferenceCount(each.getKey(), each.getValue()))
                             .toList(),
-                    stoppedAt);
+                    stoppedAt,
+                    stoppedBecause,
+                    unknownThrough);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SentMessage;
@@ -19,6 +20,7 @@ import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.ArrayList;
@@ -52,9 +54,21 @@ class MessageSender {
      *
      * @param group the only consumer group that gets them, or its dead-letter group. As in a redrive, no filter applies
      *     and nothing is forwarded to another queue. Null to send as a client does
-     * @throws InvalidRequestException with the API's error text if any message is invalid
+     * @throws InvalidRequestException with the API's error text if any message is invalid, or with status 503 if the
+     *     database failed before the commit
+     * @throws StoreUnavailableException if the messages may have been stored
      */
     List<SendResult> send(QueueKey key, @Nullable String group, List<OutgoingMessage> outgoing) {
+        try {
+            return store(key, group, outgoing);
+        } catch (StoreUnavailableException failure) {
+            throw failure.isRolledBack()
+                    ? InvalidRequestException.refused(503, "Unavailable", Outage.explain(failure))
+                    : failure;
+        }
+    }
+
+    private List<SendResult> store(QueueKey key, @Nullable String group, List<OutgoingMessage> outgoing) {
         return Futures.await(messages.onCurrentQueue(() -> {
             Queue queue = queues.find(key).orElseThrow(QueueNotFoundException::new);
             outgoing.forEach(message -> check(queue, message));
