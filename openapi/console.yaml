@@ -3677,6 +3677,9 @@ components:
           - traceContext
           - delayShortened
           - bodyNotDecoded
+          - emptyAttribute
+          - attributeRenamed
+          - groupRenamed
         messages:
           type: integer
           format: int32

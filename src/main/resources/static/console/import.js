@@ -28,6 +28,9 @@ const DIFFERENCES = {
   traceContext: 'Trace context dropped',
   delayShortened: 'Delay shortened to the maximum',
   bodyNotDecoded: 'Body left as it is, because it is not Base64-encoded text',
+  emptyAttribute: 'Empty attribute dropped, because this queue allows none',
+  attributeRenamed: 'Attribute renamed, because this queue does not allow its name',
+  groupRenamed: 'Message group or channel renamed, because this queue does not allow its name',
 };
 
 /** The import of one file. After a failure or a stop, it continues with the first line that was not answered for. */

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -160,6 +161,43 @@ class FaithfulCopyIT {
         assertThat(client.listed("channel", "/oci/messages")).containsExactly("g");
         assertThat(client.listed("messageGroup", "/b.fifo/messages")).containsExactly("g");
         assertThat(odd.at("/leftOut/0").stringValue()).isEqualTo("channel");
+    }
+
+    @Test
+    void whatOnlyTheSourceApiAllowsLeavesNoGapInAGroup() {
+        String fifo = client.createQueue("b.fifo", FIFO);
+        post("?api=OCI", "{'displayName':'oci','compartmentId':'shop','queueType':'FIFO'}");
+        String line = "{'body':'%s','channel':'%s','deduplicationId':'no. %1$s','attributes':[%s]}";
+        post("/oci/messages", line.formatted(1, "order 42", "{'name':'note','value':''},{'name':'a','value':'b'}"));
+        post("/oci/messages", line.formatted(2, "order 42", "{'name':'paid by','value':'card'}"));
+        post("/oci/messages", line.formatted(3, "order+42", ""));
+
+        JsonNode done = load("/b.fifo/import", export("/oci/export"));
+
+        assertThat(done.at("/refusals")).isEmpty();
+        assertThat(done.findValuesAsString("kind"))
+                .containsExactly("emptyAttribute", "attributeRenamed", "groupRenamed");
+        List<Message> received = client.receive(fifo, 10).stream()
+                .sorted(Comparator.comparing(Message::body))
+                .toList();
+        assertThat(received)
+                .extracting(message -> message.attributes().get(MessageSystemAttributeName.MESSAGE_GROUP_ID))
+                .containsExactly("order_42-59096d5a", "order_42-59096d5a", "order+42");
+        assertThat(received.get(0).messageAttributes()).containsOnlyKeys("a");
+        assertThat(received.get(1).messageAttributes()).containsOnlyKeys("paid_by-6e9091f1");
+    }
+
+    @Test
+    void aNameIsReplacedOnlyInAnExportAndOnlyIfTheQueueRefusesIt() {
+        client.createQueue("b.fifo", FIFO);
+        post("?api=OCI", "{'displayName':'oci','compartmentId':'shop','queueType':'FIFO'}");
+        String line = "{\"api\":\"SQS\",\"id\":\"1\",\"body\":\"1\",\"messageGroup\":\"%s\"}\n";
+
+        load("/oci/import", line.formatted("g".repeat(100) + "1") + line.formatted("g".repeat(100) + "2"));
+        JsonNode written = load("/b.fifo/import", "{\"body\":\"1\",\"messageGroup\":\"order 42\"}");
+
+        assertThat(client.listed("channel", "/oci/messages")).hasSize(2).doesNotHaveDuplicates();
+        assertThat(written.at("/refused").intValue()).isOne();
     }
 
     @Test

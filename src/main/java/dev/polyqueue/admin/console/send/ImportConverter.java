@@ -42,6 +42,7 @@ final class ImportConverter {
     private final Set<Field> supported;
     private final MessageSender sender;
     private final JsonMapper json;
+    private final MessageFitter fitter;
 
     ImportConverter(Queue queue, ImportOptions options, ApiRegistry apis, MessageSender sender, JsonMapper json) {
         this.queue = queue;
@@ -51,6 +52,7 @@ final class ImportConverter {
         this.supported = target.messageFields(queue);
         this.sender = sender;
         this.json = json;
+        this.fitter = new MessageFitter(this::isAccepted, queue.isFifo());
     }
 
     /** @throws InvalidRequestException if the line is not a message that the queue accepts */
@@ -94,6 +96,9 @@ final class ImportConverter {
                         deduplicationId,
                         original.systemAttributes())
                 .only(supported);
+        if (source != null && source.api() != target.api() && !isAccepted(message)) {
+            message = fitter.fit(message, differences);
+        }
         compare(original, sender.check(queue, message).attributes(), differences);
         if (!facts.getOrDefault("receiveCount", "0").equals("0")) {
             differences.add(ImportDifference.RECEIVE_COUNT);
@@ -109,6 +114,15 @@ final class ImportConverter {
             leftOut.removeAll(Set.of(Field.CHANNEL, Field.MESSAGE_GROUP));
         }
         return new Converted(message, leftOut, differences);
+    }
+
+    private boolean isAccepted(OutgoingMessage message) {
+        try {
+            sender.check(queue, message.only(supported));
+            return true;
+        } catch (InvalidRequestException refused) {
+            return false;
+        }
     }
 
     private OutgoingMessage parse(String line) {

@@ -21,5 +21,14 @@ enum ImportDifference {
     DELAY_SHORTENED,
     /** It comes from MNS, but its body is not Base64-encoded text, so it was not decoded. */
     @JsonProperty("bodyNotDecoded")
-    BODY_NOT_DECODED
+    BODY_NOT_DECODED,
+    /** It lost an attribute without a value, which the queue's API does not allow. */
+    @JsonProperty("emptyAttribute")
+    EMPTY_ATTRIBUTE,
+    /** The queue's API does not allow the name of one of its attributes. */
+    @JsonProperty("attributeRenamed")
+    ATTRIBUTE_RENAMED,
+    /** The FIFO queue's API does not allow the name of its message group or channel. */
+    @JsonProperty("groupRenamed")
+    GROUP_RENAMED
 }
