@@ -3186,12 +3186,13 @@ components:
           description: The default region
         actions:
           type: array
+          description: The API's actions. Those of SQS include SNS and Lambda
           items:
             type: string
           uniqueItems: true
         errors:
           type: array
-          description: The API's error codes
+          description: The error codes of those actions
           items:
             type: string
           uniqueItems: true
@@ -3975,8 +3976,11 @@ components:
           type: string
         name:
           type: string
+        exists:
+          type: boolean
       required:
       - account
+      - exists
       - name
       - region
     MappingView:
@@ -4425,8 +4429,17 @@ components:
         id:
           type: string
           description: "The message ID that API clients see. For a duplicate, the original's ID"
+        duplicate:
+          type: boolean
+          description: Whether a FIFO topic discarded the message as a duplicate
+        subscriptions:
+          type: integer
+          format: int32
+          description: "How many subscriptions the topic had. Without any, it discarded the message"
       required:
+      - duplicate
       - id
+      - subscriptions
     QueueDetails:
       type: object
       description: "A queue with its settings, consumer groups and tasks. Durations are in seconds."

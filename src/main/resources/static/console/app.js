@@ -1,7 +1,7 @@
 import { Component, h, render } from './preact.module.js';
 import { AccountSelector } from './accounts.js';
 import { connect, server } from './api.js';
-import { Action, PageNotices } from './change.js';
+import { Action, ignoreSecondClick, PageNotices } from './change.js';
 import { ClockNotice } from './clock-notice.js';
 import { DiagramScreen } from './diagram.js';
 import { leaveDraft } from './dialog.js';
@@ -69,6 +69,10 @@ class App extends Component {
   componentDidMount() {
     addEventListener('hashchange', this.navigate);
     addEventListener('keydown', moveByKeys);
+    addEventListener(
+      'click',
+      ({ target }) => target instanceof Element && target.closest('a, button') && ignoreSecondClick(),
+    );
   }
 
   navigate = ({ oldURL, newURL }) => {
@@ -82,6 +86,9 @@ class App extends Component {
       location.replace(newURL);
     });
   };
+
+  /** Asks first, because the browser's own question would come after the session has ended. */
+  logOut = () => leaveDraft(() => logOut().then(() => drafts.clear()));
 
   render(_, { route }) {
     if (!this.about.data) {
@@ -126,7 +133,7 @@ class App extends Component {
             { class: 'user' },
             span({ class: 'name', title: server.user.name }, server.user.name),
             span({ class: 'tag' }, server.user.role),
-            h(Action, { class: 'quiet', label: 'Log out', run: logOut }),
+            h(Action, { class: 'quiet', label: 'Log out', run: this.logOut }),
           ),
       ),
       h(PageNotices, { key: 'notices' }),

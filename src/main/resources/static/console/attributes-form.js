@@ -91,8 +91,8 @@ export class AttributesForm extends Component {
       TAGS.includes(name)
         ? changedEntries(this.initial[name], values[name])
         : isCompound(name)
-          ? merged(this.initial[name], values[name], now[name])
-          : values[name];
+          ? trimmed(merged(this.initial[name], values[name], now[name]))
+          : trimmed(values[name]);
     return submit(Object.fromEntries(changed.map((name) => [name, sent(name, value(name), format[name])])));
   };
 
@@ -234,6 +234,13 @@ async function siblingNames(siblings) {
   const { api = 'OCI', account, region } = siblings ?? {};
   const { queues } = api === 'OCI' ? { queues: [] } : await get('/queues', { api, account, limit: 1000 });
   return queues.filter((queue) => queue.region === region).map((queue) => queue.name);
+}
+
+/** Removes the spaces that come with pasted names and numbers, also within a dead-letter queue's fields. */
+function trimmed(value) {
+  return value?.constructor === Object
+    ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, trimmed(part)]))
+    : (value?.trim?.() ?? value);
 }
 
 /** Applies the user's edits of a list or an object to its latest value. */

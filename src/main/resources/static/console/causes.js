@@ -91,8 +91,8 @@ export class CausesScreen extends Component {
           thead(
             tr(
               th('Source'),
-              th('Cause'),
-              name && th(name),
+              th({ class: 'cause' }, 'Cause'),
+              name && th({ class: 'grouped' }, name),
               th({ class: 'number' }, 'Messages'),
               th({ class: 'number wide' }, 'Oldest'),
               th({ class: 'number wide' }, 'Newest'),
@@ -158,8 +158,10 @@ export class CausesScreen extends Component {
       ),
       name &&
         td(
-          { dir: 'auto' },
-          value?.trim() ? value : span({ class: 'note' }, value === undefined ? 'none' : value ? 'blank' : 'empty'),
+          { class: 'grouped', dir: 'auto' },
+          value?.trim()
+            ? div(value)
+            : span({ class: 'note' }, value === undefined ? 'none' : value ? 'blank' : 'empty'),
         ),
       td({ class: 'number' }, count(number)),
       td({ class: 'number wide' }, when(oldest, clock.since(oldest))),

@@ -35,11 +35,13 @@ export function ask(question) {
 /**
  * Closes a form, but asks first if it has input that has not been sent.
  *
- * @param {() => void} run
+ * @param {() => unknown} run
  */
 export function leaveDraft(run) {
   const text = 'What you have entered has not been sent or saved.';
-  drafts.size > 0 ? ask({ title: 'Discard your draft?', text, action: 'Discard', isDangerous: true, run }) : run();
+  return drafts.size > 0
+    ? ask({ title: 'Discard your draft?', text, action: 'Discard', isDangerous: true, run })
+    : run();
 }
 
 /**
@@ -91,7 +93,7 @@ class Question extends Component {
       {
         action,
         isDangerous: Boolean(isDangerous),
-        disabled: !run || Boolean(this.props.lookUp && !data) || Boolean(name && typed !== name),
+        disabled: !run || Boolean(this.props.lookUp && !data) || Boolean(name && typed.trim() !== name.trim()),
         submit: async (values) => {
           this.isTried = true;
           await run(values);

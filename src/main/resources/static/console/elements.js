@@ -73,7 +73,7 @@ export function curves(series) {
 /** @typedef {{ text: string }} SearchFieldState */
 
 /**
- * A search field that reports a text when the typing pauses.
+ * A search field that reports a text, without the spaces around it, when the typing pauses.
  *
  * @extends {Component<{
  *   label: string,
@@ -102,8 +102,8 @@ export class SearchField extends Component {
     this.setState({ text });
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
-      this.reported = text;
-      this.props.search(text);
+      this.reported = text.trim();
+      this.props.search(this.reported);
     }, 250);
   };
 
@@ -129,7 +129,7 @@ export class SearchField extends Component {
  */
 export function nameField({ choose, list, ...props }) {
   const attributes = { type: 'text', class: 'short', title: undefined, list, spellcheck: false, autocomplete: 'off' };
-  return h(SearchField, { ...props, key: 'name', attributes, search: (text) => choose(text.trim()) });
+  return h(SearchField, { ...props, key: 'name', attributes, search: choose });
 }
 
 /** As a `ref`, scrolls a new element into view, such as a tab that a phone has no room for. */

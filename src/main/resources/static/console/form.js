@@ -17,7 +17,8 @@ addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefa
  * @property {string} action what the button says
  * @property {() => void} [done] called after a success
  * @property {() => void} [cancel] closes the form, if it can be closed
- * @property {string} [kind] a CSS class. A form of one line, `inline` or `sentence`, is emptied after a success
+ * @property {string} [kind] a CSS class. A form of one line, `inline` or `sentence`, sends its values
+ *   trimmed, and is emptied after a success
  * @property {Record<string, string>} [labels] the fields' labels, by the names that the server's errors use
  * @property {boolean} [disabled]
  * @property {boolean} [isDangerous]
@@ -48,7 +49,8 @@ export class Form extends Component {
     const work = async () => {
       const wasDraft = drafts.delete(this);
       try {
-        await submit(Object.fromEntries(new FormData(element)));
+        const typed = (value) => (this.isOneLine() ? String(value).trim() : value);
+        await submit(Object.fromEntries([...new FormData(element)].map(([name, value]) => [name, typed(value)])));
         this.isOneLine() && element.reset();
       } catch (failure) {
         wasDraft && element.isConnected && drafts.add(this);
@@ -62,6 +64,9 @@ export class Form extends Component {
     this.change.edited();
     this.props.kind && !this.isOneLine() && drafts.add(this);
   };
+
+  /** A button among the fields edits them, for example by removing a row, but fires no `input` event. */
+  clicked = ({ target }) => target.closest('button') && !target.closest('.actions') && this.edited();
 
   cancel = () => {
     drafts.delete(this);
@@ -77,6 +82,7 @@ export class Form extends Component {
         'aria-label': this.props['aria-label'],
         onSubmit: this.send,
         onInput: this.edited,
+        onClickCapture: this.clicked,
         onKeyDown: sendByKey,
       },
       children,
@@ -113,8 +119,9 @@ function sendByKey(event) {
  * @param {Record<string, string>} labels
  */
 function withLabels(message, labels) {
-  return message.replace(/(?:the key )?"([\w.]+)"|(?<![\w./:-])\w+(?:\.\w+)*(?![\w/-])/g, (text, quoted) =>
-    Object.hasOwn(labels, quoted ?? text) && (quoted || /.[A-Z.]/.test(text)) ? `“${labels[quoted ?? text]}”` : text,
+  const names = /(?:the (?:key|parameter) )?(?:"([\w.]+)"|(?<![\w./:-])(\w+(?:\.\w+)*)(?![\w/-]))/g;
+  return message.replace(names, (text, quoted, bare) =>
+    Object.hasOwn(labels, quoted ?? bare) && (quoted || /.[A-Z.]/.test(bare)) ? `“${labels[quoted ?? bare]}”` : text,
   );
 }
 

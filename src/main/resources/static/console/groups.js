@@ -218,7 +218,11 @@ class Trial extends Component {
     const problem = this.result.refusal?.message;
     const hasOwn = this.state.attributes.length > 0;
     return div(
-      { class: 'trial' },
+      // Enter would submit the surrounding form, and save the filter
+      {
+        class: 'trial',
+        onKeyDown: (event) => event.key === 'Enter' && event.target.matches('input') && event.preventDefault(),
+      },
       problem && p({ class: 'alarm', role: 'status' }, problem),
       result && [
         p(

@@ -16,6 +16,7 @@ export const MESSAGE_LABELS = {
   UserProperties: 'Attributes',
   'metadata.customProperties': 'Attributes',
   customProperties: 'Attributes',
+  BinaryValue: 'Base64 value',
   messageGroup: 'Message group',
   MessageGroupId: 'Message group',
   deduplicationId: 'Deduplication ID',
@@ -68,7 +69,8 @@ export function filledAttributes(rows) {
     filled.map(({ name }) => name),
     'attributes',
   );
-  return filled;
+  // Spaces can be part of a text, but never of a number, a truth value or Base64
+  return filled.map((row) => (/^(number|binary|boolean)/i.test(row.type) ? { ...row, value: row.value.trim() } : row));
 }
 
 /** The fields for the attributes of a message. `change` gets an object with the new `attributes`. */

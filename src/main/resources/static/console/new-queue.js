@@ -4,7 +4,7 @@ import { tags } from './elements.js';
 import { AttributesForm } from './attributes-form.js';
 import { ONCE, Query } from './query.js';
 import { attributeNames, FIFO_CONFIG, queueFormat } from './schema.js';
-import { address, filter, numberedAccount } from './route.js';
+import { address, filter, selectedAccount, suitsAccount } from './route.js';
 import { groupWords } from './states.js';
 
 const { a, div, h1, input, label, option, p, select, small, span } = tags;
@@ -15,6 +15,14 @@ const NAMES = { SQS: 'Amazon SQS', OCI: 'OCI Queue', MNS: 'Alibaba MNS' };
 const OWN_FIELDS = ['displayName', 'FifoQueue', 'queueType'];
 
 const named = (name, fifo) => (fifo ? { name: `${name.replace(/\.fifo$/, '')}.fifo`, FifoQueue: true } : { name });
+
+async function loadFormats() {
+  const formats = {};
+  for (const api of Object.keys(NAMES)) {
+    formats[api] = await queueFormat(api);
+  }
+  return formats;
+}
 
 function ociQueue(displayName, fifo, attributes) {
   const part = (isConfig) =>
@@ -38,12 +46,10 @@ function ociQueue(displayName, fifo, attributes) {
  */
 export class NewQueueScreen extends Component {
   /** @type {NewQueueState} */
-  state = { name: '', fifo: false, account: numberedAccount() };
+  state = { name: '', fifo: false, account: selectedAccount() };
   apis = new Query(this, () => get('/apis'), ONCE);
-  format = new Query(this, () => queueFormat(this.props.filters.api ?? 'SQS'), {
-    ...ONCE,
-    key: () => this.props.filters.api,
-  });
+  /** Those of all APIs, so that the form stays, with its draft, when the user chooses another. */
+  formats = new Query(this, loadFormats, ONCE);
 
   componentDidMount() {
     document.title = 'New queue · Polyqueue';
@@ -51,20 +57,34 @@ export class NewQueueScreen extends Component {
 
   componentDidUpdate({ filters }) {
     if (filters.account !== this.props.filters.account) {
-      this.setState({ account: numberedAccount() });
+      this.setState({ account: selectedAccount() });
     }
     if (filters.api !== this.props.filters.api) {
       // A field that the new API hides could no longer be cleared
       this.setState({ fifo: false });
       if (this.props.filters.api === 'OCI') {
-        this.setState({ account: numberedAccount(), region: undefined });
+        this.setState({ account: selectedAccount(), region: undefined });
       }
     }
   }
 
+  /** The API in the address, unless its clients cannot use the selected account. */
+  api() {
+    return [this.props.filters.api, ...Object.keys(NAMES)].find((api) => api && suitsAccount(api));
+  }
+
+  /** In SQS, only a FIFO queue's name can end with `.fifo`. */
+  isFifo() {
+    const { fifo, name } = this.state;
+    return this.api() !== 'MNS' && (fifo || (this.api() === 'SQS' && name.trim().endsWith('.fifo')));
+  }
+
   create = async (attributes) => {
-    const { api = 'SQS' } = this.props.filters;
-    const { account, region, name, fifo } = this.state;
+    const api = this.api();
+    const fifo = this.isFifo();
+    const [account, region, name] = [this.state.account, this.state.region, this.state.name].map((text) =>
+      text?.trim(),
+    );
     const queue = await request(
       'POST',
       '/queues',
@@ -75,11 +95,10 @@ export class NewQueueScreen extends Component {
   };
 
   render() {
-    const {
-      filters: { api = 'SQS' },
-    } = this.props;
-    const format = this.format.data;
-    const { name, fifo, account, region } = this.state;
+    const api = this.api();
+    const fifo = this.isFifo();
+    const format = this.formats.data?.[api];
+    const { name, account, region } = this.state;
     if (server.readOnly) {
       return div(
         { class: 'empty' },
@@ -106,11 +125,10 @@ export class NewQueueScreen extends Component {
         h(
           AttributesForm,
           {
-            key: api,
             format,
             names,
             fifo,
-            suggested: api === 'OCI' ? { compartmentId: 'any' } : {},
+            suggested: { compartmentId: 'any' },
             siblings: { api, account: account || defaults.account, region: region || defaults.region },
             action: 'Create',
             submit: this.create,
@@ -122,7 +140,9 @@ export class NewQueueScreen extends Component {
             div(
               select(
                 { value: api, onChange: (event) => filter({ api: event.target.value }) },
-                Object.entries(NAMES).map(([key, text]) => option({ value: key }, text)),
+                Object.keys(NAMES)
+                  .filter(suitsAccount)
+                  .map((key) => option({ value: key }, NAMES[key])),
               ),
             ),
           ),
@@ -138,7 +158,7 @@ export class NewQueueScreen extends Component {
                 spellcheck: false,
                 onInput: set('name'),
               }),
-              fifo && api === 'SQS' && !name.endsWith('.fifo') && ' .fifo',
+              fifo && api === 'SQS' && !name.trim().endsWith('.fifo') && ' .fifo',
             ),
           ),
           api !== 'MNS' &&

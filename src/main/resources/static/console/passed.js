@@ -1,9 +1,10 @@
-import { Component } from './preact.module.js';
+import { Component, h } from './preact.module.js';
 import { get, server } from './api.js';
 import { columnCells, columnHeads, columnsOf } from './columns.js';
 import { tags } from './elements.js';
 import { addressInTail, eventName, howToRemember, keyOf, moment } from './entries.js';
 import { count, messages } from './format.js';
+import { MissedNotice } from './missed.js';
 import { Query } from './query.js';
 import { address } from './route.js';
 import { selection } from './search.js';
@@ -71,7 +72,9 @@ export class PassedThrough extends Component {
       );
     }
     if (!entries?.length) {
-      return (entries || this.passed.refusal || this.passed.isLost) && children;
+      const mayHaveMissed = children && isSearch && queue.consumerGroupCount > 1 && !group.deadLettersOf;
+      const missed = mayHaveMissed && h(MissedNotice, { queue, group, filters });
+      return (entries || this.passed.refusal || this.passed.isLost) && [missed, children];
     }
     const columns = columnsOf(filters);
     return section(

@@ -1,5 +1,5 @@
 import { Component, h } from './preact.module.js';
-import { get } from './api.js';
+import { get, server } from './api.js';
 import { leaveDraft } from './dialog.js';
 import { tags } from './elements.js';
 import { eventName } from './entries.js';
@@ -19,7 +19,7 @@ const ATTRIBUTE_TYPES = {
 
 /**
  * @typedef {{ body: string, attributes: Schemas['Attribute'][], subject?: string, tag?: string, messageGroup?: string,
- *   deduplicationId?: string, id?: string }} PublishState
+ *   deduplicationId?: string, published?: Schemas['PublishedMessage'] }} PublishState
  */
 
 /**
@@ -27,7 +27,7 @@ const ATTRIBUTE_TYPES = {
  *
  * @extends {Component<{
  *   topic: Schemas['TopicDetails'],
- *   publish: (message: object) => Promise<{ id: string }>,
+ *   publish: (message: object) => Promise<Schemas['PublishedMessage']>,
  *   close: () => void,
  * }, PublishState>}
  */
@@ -36,13 +36,13 @@ export class PublishForm extends Component {
   state = { body: '', attributes: [], ...this.ids() };
   /** Keeps polling, because pushes to endpoints end later and may be retried. */
   past = new Query(this, () => this.load(), {
-    key: () => this.state.id,
+    key: () => this.state.published,
     every: (past) => (past ? undefined : Infinity),
   });
 
   load() {
-    const { id } = this.state;
-    return id ? get('/tail/message', { id, account: this.props.topic.account }) : undefined;
+    const { id, duplicate, subscriptions } = this.state.published ?? {};
+    return subscriptions && !duplicate ? get('/tail/message', { id, account: this.props.topic.account }) : undefined;
   }
 
   ids() {
@@ -57,13 +57,13 @@ export class PublishForm extends Component {
     const fields = this.fields()
       .filter(([name]) => this.state[name])
       .map(([name]) => [name, this.state[name]]);
-    this.setState({ id: undefined });
-    const { id } = await this.props.publish({
+    this.setState({ published: undefined });
+    const published = await this.props.publish({
       body,
       attributes: filledAttributes(attributes),
       ...Object.fromEntries(fields),
     });
-    this.setState({ id, ...this.ids() });
+    this.setState({ published, ...this.ids() });
   };
 
   fields() {
@@ -77,7 +77,7 @@ export class PublishForm extends Component {
 
   render() {
     const { topic, close } = this.props;
-    const { body, attributes, id } = this.state;
+    const { body, attributes, published } = this.state;
     return section(
       { class: 'publish' },
       h(
@@ -117,22 +117,26 @@ export class PublishForm extends Component {
         ),
         p({ class: 'note recipients' }, `Recipients: every subscription whose filter matches (${subscribers(topic)})`),
       ),
-      div({ role: 'status' }, id && this.outcomes()),
+      div({ role: 'status' }, published && this.outcomes()),
     );
   }
 
   outcomes() {
-    const { id } = this.state;
+    const { id, duplicate, subscriptions } = this.state.published;
     const events = this.past.data && latestOfEach(this.past.data.history);
     const unknown = this.past.refusal?.message;
-    const link = a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id));
-    // A duplicate gets the ID of the original, so the other events are those of the original.
-    if (events?.some(({ type }) => type === 'deduplicated')) {
+    const link = server.testTools
+      ? a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id))
+      : code(id);
+    if (duplicate) {
       return [h2('Deduplicated'), p('This message was not delivered because it is a duplicate of ', link, '.')];
+    }
+    if (subscriptions === 0) {
+      return [h2('Discarded'), p('The topic had no subscriptions, so nobody will get this message.')];
     }
     return [
       h2('Published'),
-      p(unknown ? code(id) : link),
+      p(link),
       unknown && p({ class: 'note' }, `Check the counts below to see what happened to it. ${unknown}`),
       events?.length === 0 && p({ class: 'note' }, 'No subscription has received it yet.'),
       events?.length > 0 &&
@@ -154,11 +158,11 @@ function subscribers({ subscriptions }) {
 }
 
 /**
- * Keeps the latest outcome for each subscription.
+ * Keeps the latest outcome for each subscription. Later duplicates share the ID, but are other messages.
  *
  * @param {Schemas['EventView'][]} history
  */
 function latestOfEach(history) {
-  const outcomes = history.filter(({ topic, type }) => topic && type !== 'published');
+  const outcomes = history.filter(({ topic, type }) => topic && type !== 'published' && type !== 'deduplicated');
   return [...new Map(outcomes.map((event) => [event.subscription ?? event.type, event])).values()];
 }

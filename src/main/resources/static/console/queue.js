@@ -67,6 +67,8 @@ export class QueueScreen extends Component {
   details = new Query(this, (before) => this.load(before));
   clock = new Clock();
   rates = new Rates();
+  /** @type {string | undefined} */
+  defaultGroup;
 
   report = (result) => this.setState({ result });
 
@@ -85,14 +87,21 @@ export class QueueScreen extends Component {
     return queue;
   }
 
-  /** The consumer group whose messages are shown: the one in the address, or else the first that gets messages. */
+  /**
+   * The consumer group whose messages are shown: the one in the address, or else the first that got messages when the
+   * page opened. No other takes its place if it is deleted, or the page's actions would hit the wrong messages.
+   */
   group() {
     const { groups } = this.details.data;
+    const { group, view } = this.props.route.filters;
+    const isQueueView = QUEUE_VIEWS.includes(view);
+    const first = groups.find(({ enabled, deadLettersOf }) => enabled && !deadLettersOf) ?? groups[0];
+    this.defaultGroup = isQueueView ? first.name : (this.defaultGroup ?? first.name);
+    const wanted = group ?? this.defaultGroup;
     return (
-      groups.find(({ name }) => name === this.props.route.filters.group) ??
-      groups.find(({ displayName }) => displayName && displayName === this.props.route.filters.group) ??
-      groups.find(({ enabled, deadLettersOf }) => enabled && !deadLettersOf) ??
-      groups[0]
+      groups.find(({ name }) => name === wanted) ??
+      groups.find(({ displayName }) => displayName === wanted) ??
+      (isQueueView ? first : undefined)
     );
   }
 
@@ -106,8 +115,7 @@ export class QueueScreen extends Component {
   route() {
     const { route } = this.props;
     const group = this.group();
-    const given = route.filters.group; // the tail knows only display names
-    return (given ? given !== group.displayName : group === this.details.data.groups[0])
+    return group.name === (route.filters.group ?? this.details.data.groups[0].name)
       ? route
       : { ...route, filters: { ...route.filters, group: group.name } };
   }
@@ -118,6 +126,14 @@ export class QueueScreen extends Component {
       return refusal?.status === 404
         ? div({ class: 'empty' }, h1('Queue not found'), p(refusal.message), a({ href: address({}) }, 'All queues'))
         : this.details.notice();
+    }
+    if (!this.group()) {
+      return div(
+        { class: 'empty' },
+        h1('Consumer group not found'),
+        p(`It is not among the groups of ${queue.name}. It may have been deleted.`),
+        a({ href: address({ queue, filters: { view: 'groups' } }) }, 'All consumer groups'),
+      );
     }
     const { api, clock, report, foundDeadLetters } = this;
     const props = { api, route: this.route(), queue, group: this.group(), clock, report };
@@ -171,13 +187,14 @@ export class QueueScreen extends Component {
 
   /** @param {Queue} queue */
   heading(queue) {
-    const { api, account, region, name, fifo, sources, deadLetterQueue, redrive, visible } = queue;
+    const { api, account, region, name, fifo, sources, deadLetterQueue, redrive } = queue;
     const sibling = (other) => address({ queue: { api, account, region, key: other } });
     const { result } = this.state;
     const overview = address({ queue, filters: { view: queue.consumerGroupCount > 1 ? 'groups' : '' } });
     const isMoving = redrive && isRunning(redrive);
     const place = { api: this.api, queue, clock: this.clock };
     const part = this.isGroupPage() ? this.group() : undefined;
+    const holdsDeadLetters = api === 'OCI' ? part?.deadLettersOf : sources.length > 0 || this.state.hasDeadLetters;
     const isPaused = queue.pauses.some(({ group }) => group === part?.name);
     return [
       div(
@@ -214,12 +231,15 @@ export class QueueScreen extends Component {
             a(
               {
                 class: 'button',
-                href: address({ queue, message: NEW, filters: { ...this.props.route.filters, view: '' } }),
+                href: address({ queue, message: NEW, filters: { ...this.route().filters, view: '' } }),
               },
               'Send message',
             ),
-            (sources.length > 0 || (this.state.hasDeadLetters && !this.group().deadLettersOf)) &&
-              button({ type: 'button', disabled: isMoving || visible === 0, onClick: this.redrive }, 'Redrive all'),
+            holdsDeadLetters &&
+              button(
+                { type: 'button', disabled: isMoving || this.group().visible === 0, onClick: this.redrive },
+                'Redrive all',
+              ),
             !isPaused && button({ type: 'button', onClick: () => askToPause(place, part) }, 'Pause'),
             button({ type: 'button', onClick: this.purge }, 'Purge'),
             !this.isGroupPage() && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'),
@@ -320,7 +340,7 @@ export class QueueScreen extends Component {
 
   /** @param {Queue} queue */
   tabs(queue) {
-    const { filters } = this.props.route;
+    const { filters } = this.route();
     const { view } = filters;
     const isDead = Boolean(this.state.hasDeadLetters || this.group().deadLettersOf) || view === 'causes';
     const state = view ? undefined : (filters.state ?? '');

@@ -59,7 +59,18 @@ export function filter(changes) {
   location.replace(address({ ...route, filters: { ...route.filters, ...changes } }));
 }
 
-/** Returns the selected account if it has 12 digits, the only form that all APIs accept. */
-export function numberedAccount() {
-  return current().filters.account?.match(/^[0-9]{12}$/)?.[0];
+/** Returns the selected account, if there is exactly one. */
+export function selectedAccount() {
+  const { account } = current().filters;
+  return account === DEFAULT_ACCOUNTS ? undefined : account;
+}
+
+/**
+ * Whether an API's clients can use the selected account. All accept 12 digits, MNS any number, and OCI its default.
+ *
+ * @param {string} api
+ */
+export function suitsAccount(api) {
+  const account = selectedAccount();
+  return !account || /^\d{12}$/.test(account) || api === (/^\d+$/.test(account) ? 'MNS' : 'OCI');
 }

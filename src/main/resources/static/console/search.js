@@ -22,6 +22,8 @@ const PERIODS = [
   ['between', 'Between…'],
 ];
 const HOUR = 3600_000;
+/** The most characters of a value, such as a stack trace, that a sentence quotes. */
+const MAX_QUOTED = 200;
 
 /** The filters that links from other parts of the page can set, with their labels. */
 const restrictions = (api) => ({
@@ -132,10 +134,11 @@ export function described(
   api,
 ) {
   const isArchived = isArchive({ state });
+  const start = (text) => (text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED).toWellFormed()}…` : text);
   const parts = [
     state && `are ${stateNames(api)[state]?.toLowerCase()}`,
-    value?.trim() && !by && `contain “${value}”`,
-    value && by && name?.trim() && `have ${name} = ${value === value.trim() ? value : `“${value}”`}`,
+    value?.trim() && !by && `contain “${start(value)}”`,
+    value && by && name?.trim() && `have ${name} = ${value === value.trim() ? start(value) : `“${start(value)}”`}`,
     messageGroup && `are in ${groupWords(api).one} ${messageGroup}`,
     source && `came from ${source}`,
     withoutAttribute && `have no ${withoutAttribute} attribute`,

@@ -6,7 +6,7 @@ import { ask } from './dialog.js';
 import { copyButton, tags } from './elements.js';
 import { FaultsSection } from './faults.js';
 import { ONCE, Query } from './query.js';
-import { DEFAULT_ACCOUNTS, numberedAccount } from './route.js';
+import { DEFAULT_ACCOUNTS, selectedAccount, suitsAccount } from './route.js';
 
 const { a, button, code, dd, div, dl, dt, h1, h2, p, section, small } = tags;
 
@@ -67,7 +67,7 @@ export class TestScreen extends Component {
         div(
           { class: 'settings' },
           h(ClockSection, { clock: { ...tools.clock, differing: this.differing() }, account }),
-          h(FaultsSection, { faults: tools.faults, apis, account }),
+          h(FaultsSection, { faults: tools.faults, apis: apis.filter(({ api }) => suitsAccount(api)), account }),
           credentials(),
         ),
     ];
@@ -105,11 +105,11 @@ export class TestScreen extends Component {
 
 /** Shows the credentials that make each API's clients use an account. */
 function credentials() {
-  const account = numberedAccount();
+  const account = selectedAccount();
   const value = (text) => dd(code(text), copyButton(text));
   return section(
     h2('Clients'),
-    account && account !== '000000000000'
+    account && suitsAccount('SQS') && account !== '000000000000'
       ? dl(
           dt('Access key for SQS and MNS'),
           value(account),

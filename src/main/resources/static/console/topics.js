@@ -10,7 +10,7 @@ import { Clock, count, duration, messages } from './format.js';
 import { PublishForm } from './publish.js';
 import { ONCE, Query } from './query.js';
 import { reasonList } from './reasons.js';
-import { address, filter, numberedAccount } from './route.js';
+import { address, filter, selectedAccount, suitsAccount } from './route.js';
 import { format } from './schema.js';
 
 const {
@@ -75,6 +75,9 @@ const APIS = {
   },
 };
 
+/** Finds it in `//sqs.<region>.host`, `//<region>.queue.host` and `/queue/<region>/`. */
+const REGION_IN_URL = /(?<=\/\/sqs\.|\/\/(?=[^.]+\.queue\.)|\/queue\/)[a-z-]+-\d+(?=[./])/;
+
 const unmatched = (topic) => `${messages(topic.unmatched)} matched no subscription`;
 const undeliverable = ({ failing }) =>
   `Cannot deliver to ${failing.slice(0, 3).join(', ')}${failing.length > 3 ? ' and others' : ''}`;
@@ -101,7 +104,7 @@ export class TopicsScreen extends Component {
     const topic = await request(
       'POST',
       '/topics',
-      { api, account: numberedAccount() },
+      { api, account: selectedAccount() },
       { name, ...(fifo && { FifoTopic: true }) },
     );
     location.assign(address({ topic }));
@@ -112,8 +115,10 @@ export class TopicsScreen extends Component {
       filters: { search },
     } = this.props;
     const topics = this.topics.data?.topics;
+    const apis = Object.keys(APIS).filter(suitsAccount);
     const form =
       !server.readOnly &&
+      apis.length > 0 &&
       h(
         Form,
         {
@@ -124,7 +129,7 @@ export class TopicsScreen extends Component {
         },
         select(
           { name: 'api', 'aria-label': 'Topic API' },
-          Object.keys(APIS).map((api) => option({ value: api }, api)),
+          apis.map((api) => option({ key: api, value: api }, api)),
         ),
         input({
           name: 'name',
@@ -262,17 +267,16 @@ export class TopicScreen extends Component {
 
   close = () => this.setState({ edited: undefined });
 
-  save = (attributes) => {
+  save = async (attributes) => {
     const { name } = this.state.edited;
     return name
       ? this.request('PATCH', `/subscriptions/${encodeURIComponent(name)}`, attributes)
-      : this.request('POST', '/subscriptions', { ...attributes, Endpoint: this.endpoint(attributes) });
+      : this.request('POST', '/subscriptions', { ...attributes, Endpoint: await this.endpoint(attributes) });
   };
 
   /** Also accepts a queue's URL, as its page offers it for copying. */
-  endpoint({ Protocol, Endpoint }) {
+  async endpoint({ Protocol, Endpoint: typed }) {
     const topic = this.topic.data;
-    const typed = Endpoint?.trim();
     const [, account, name] =
       (topic.api === 'MNS'
         ? typed?.startsWith(`${SERVER}/queues/`) && [typed, topic.account, typed.split('/').at(-1)]
@@ -281,7 +285,22 @@ export class TopicScreen extends Component {
       const example = this.api.endpoint({ ...topic, name: 'orders' }, topic);
       throw new Error(`“Endpoint” must be a queue’s URL or ARN, such as ${example}`);
     }
-    return name ? this.api.endpoint({ account, region: topic.region, name }, topic) : typed;
+    if (!name) {
+      return typed;
+    }
+    // Most URLs name no region, so only the queue can tell. MNS delivers only within the topic's
+    const region = topic.api === 'MNS' ? topic.region : typed.match(REGION_IN_URL)?.[0];
+    const { queues } = await get('/queues', { api: this.api.queues, account, search: name, limit: 1000 });
+    const found = queues.filter((queue) => queue.name === name && (!region || queue.region === region));
+    const endpoints = found.map((queue) => this.api.endpoint(queue, topic));
+    if (found.length !== 1) {
+      throw new Error(
+        found.length === 0
+          ? `There is no queue named ${name} in account ${account}${region ? ` and region ${region}` : ''}.`
+          : `That URL fits more than one queue. Enter ${endpoints.join(' or ')}`,
+      );
+    }
+    return endpoints[0];
   }
 
   publish = (message) => this.request('POST', '/messages', message);
@@ -449,7 +468,10 @@ export class TopicScreen extends Component {
               div(small(`${count(value)} ${outcome}`)),
             ),
           ),
-          deadLetterQueue && div(small('Dead letters go to ', link(deadLetterQueue))),
+          deadLetterQueue &&
+            (deadLetterQueue.exists
+              ? div(small('Dead letters go to ', link(deadLetterQueue)))
+              : p({ class: 'alarm' }, `Dead letters are lost, because ${deadLetterQueue.name} does not exist.`)),
           note && p({ class: 'note' }, note),
           failure && this.problem(subscription),
         ),

@@ -60,7 +60,13 @@ public record OutgoingMessage(
     public record Attribute(
             @Nullable String name,
             @Nullable String type,
-            @Nullable String value) {}
+            @Nullable String value) {
+
+        /** Whether a text has the form of a binary value: Base64 with its padding. */
+        public static boolean isBase64(String text) {
+            return text.length() % 4 == 0 && text.matches("[A-Za-z0-9+/]*+={0,2}");
+        }
+    }
 
     /** The optional message fields, of which each API supports some. */
     public enum Field {

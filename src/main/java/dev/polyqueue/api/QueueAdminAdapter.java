@@ -49,6 +49,9 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         return defaultOwner.region();
     }
 
+    /** Whether clients of this provider can use an account. Only one with 12 digits suits all providers. */
+    public abstract boolean isAccount(String account);
+
     /** The owner that a request names, with the defaults in place of nulls and of the account {@code default}. */
     public final Account owner(@Nullable String account, @Nullable String region) {
         return new Account(

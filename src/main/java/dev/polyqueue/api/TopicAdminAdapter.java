@@ -38,9 +38,12 @@ public interface TopicAdminAdapter {
     String arn(Topic topic);
 
     /**
-     * Publishes a message by the rules of the API, and completes with its message ID.
+     * Publishes a message by the rules of the API.
      *
      * @param origin the server's URL, for the links in pushed messages, unless the API has a public base URL
      */
-    CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin);
+    CompletableFuture<Accepted> publish(Topic topic, TopicMessage message, String origin);
+
+    /** @param messageId as the API shows it. A duplicate has the original's */
+    record Accepted(String messageId, boolean duplicate) {}
 }

@@ -184,10 +184,11 @@ public final class Publisher {
             List<Published> inOrder = new ArrayList<>();
             for (Entry entry : entries) {
                 Published published = Objects.requireNonNull(results.get(deduplicationId(entry)));
-                if (remaining.remove(deduplicationId(entry)) == null || !sequencing.isAccepted()) {
+                boolean duplicate = remaining.remove(deduplicationId(entry)) == null || !sequencing.isAccepted();
+                if (duplicate) {
                     attemptRunner.reportDeduplicated(topic, published.id(), entry.draft());
                 }
-                inOrder.add(published);
+                inOrder.add(new Published(published.id(), published.sequence(), duplicate));
             }
             return CompletableFuture.completedFuture(inOrder);
         });

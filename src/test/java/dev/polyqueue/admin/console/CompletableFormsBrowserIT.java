@@ -66,6 +66,78 @@ class CompletableFormsBrowserIT {
     }
 
     @Test
+    void aQueuesUrlKeepsItsRegion() {
+        Sns.on(TestServer.shared(), client.account).topic("news", Map.of());
+        String url = client.createQueue("orders"); // in us-east-1, unlike the topic
+        pages.open("topics/SNS/%s/%s/news".formatted(client.account, Sns.REGION));
+        pages.press("New subscription");
+
+        pages.fill("Endpoint", "https://sqs.eu-west-1.amazonaws.com/%s/orders".formatted(client.account));
+        pages.press("Create");
+        pages.seeText("There is no queue named orders in account %s and region eu-west-1".formatted(client.account));
+
+        pages.fill("Endpoint", url);
+        pages.press("Create");
+        pages.see(By.linkText("orders"));
+        assertThat(client.read("/topics/news").at("/subscriptions/0/endpoint").asString())
+                .isEqualTo("arn:aws:sqs:us-east-1:%s:orders".formatted(client.account));
+    }
+
+    @Test
+    void spacesAroundPastedTextAreIgnoredAndANameCanMakeAQueueFifo() {
+        pages.open("new?account=" + client.account);
+        pages.fill("Name", "orders.fifo ");
+        pages.fill("Visibility timeout", "45 ");
+        pages.fill("API", "OCI Queue"); // keeps the draft
+        pages.field("Compartment");
+        pages.fill("API", "Amazon SQS");
+        pages.field("Account");
+        pages.press("Create");
+        pages.seeText("No messages");
+        assertThat(client.get("/orders.fifo")
+                        .at("/attributes/VisibilityTimeout")
+                        .asString())
+                .isEqualTo("45");
+
+        client.send(client.createQueue("mails"), "{\"id\":7}", "{\"id\":8}");
+        pages.open("?account=" + client.account);
+        pages.fill("Search queues by name", "mails ");
+        pages.seeTexts("a.row", "mails");
+        pages.open(client.pathOf("mails") + "?by=body&name=id");
+        pages.fill("Search text", "7 ");
+        pages.seeTexts("td.body", "{\"id\":7}");
+    }
+
+    @Test
+    void theFormsCreateThingsInTheSelectedAccount() {
+        String account = client.account + "0000"; // only MNS has such accounts
+        pages.open("topics?account=" + account);
+        pages.seeText("No topics yet");
+        pages.fill("Topic name", "news");
+        pages.press("Create");
+        pages.seeTexts(".address code", "acs:mns:cn-local:%s:/topics/news".formatted(account));
+
+        pages.open("new?account=" + account);
+        pages.fill("Name", "work");
+        pages.press("Create");
+        pages.seeText(account + " · cn-local");
+        pages.seeTexts("h1 .tag", "MNS");
+    }
+
+    @Test
+    void aRemovedTagIsADraft() {
+        client.declare("sqs: {queues: [{name: orders, tags: {team: shop}}]}");
+        pages.open(client.pathOf("orders") + "?view=settings");
+        pages.press("Edit");
+        pages.see(By.cssSelector("[aria-label='Remove tag team']")).click();
+
+        pages.see(By.linkText("Activity")).click();
+
+        pages.seeText("Discard your draft?");
+        pages.press("Discard");
+    }
+
+    @Test
     void errorsUseTheFormsLabels() {
         client.declare("""
                 sqs: {queues: [{name: orders}]}
@@ -74,7 +146,7 @@ class CompletableFormsBrowserIT {
                   queues: [{displayName: billing, capabilities: [{type: CONSUMER_GROUPS}]}]""");
         pages.open(client.pathOf("orders") + "/new");
         pages.press("Send");
-        assertThat(refusal()).contains("“Body”").doesNotContain("MessageBody");
+        assertThat(refusal()).contains("“Body”").doesNotContain("MessageBody", "parameter");
 
         pages.open(client.pathOf("billing") + "?view=groups");
         pages.press("New consumer group");

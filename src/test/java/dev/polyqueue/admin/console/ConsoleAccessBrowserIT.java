@@ -80,6 +80,19 @@ class ConsoleAccessBrowserIT {
                     .perform();
             pages.seeText("you may still be logged in");
             assertThat(logout.writes()).hasSize(1);
+
+            logout.recover();
+            pages.see(By.linkText("Queues")).click();
+            pages.see(By.linkText("New queue")).click();
+            pages.fill("Name", "draft");
+            pages.press("Log out");
+            pages.seeText("Discard your draft?");
+            pages.press("Cancel");
+            assertThat(pages.field("Name").getDomProperty("value")).isEqualTo("draft");
+            assertThat(logout.writes()).hasSize(1);
+            pages.press("Log out");
+            pages.press("Discard");
+            pages.see(By.name("password"));
         }
     }
 

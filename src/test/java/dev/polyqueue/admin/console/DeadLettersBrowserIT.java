@@ -74,6 +74,26 @@ class DeadLettersBrowserIT {
     }
 
     @Test
+    void aStackTraceLeavesRoomForTheOtherColumnsAndTheDialogsButtons() {
+        client.createQueue("failed");
+        String queue = client.createQueueWithDeadLetters("shop-orders", "failed");
+        String line = "\n\tat com.example.shop.billing.InvoiceService.createInvoice(InvoiceService.java:42)";
+        client.sendWithAttribute(queue, "order 1", "error", "java.lang.IllegalStateException" + line.repeat(60));
+        client.deadLetterAll(queue, "failed", 1);
+        pages.open("SQS/" + client.account + "/us-east-1/failed?view=causes&name=error");
+        pages.see(By.cssSelector("td.cause"));
+        pages.picture("causes-trace");
+        pages.resize("light", 1280);
+
+        assertThat(pages.see(By.cssSelector("td.cause")).getRect().width).isGreaterThan(200);
+        assertThat(pages.see(By.cssSelector("td.name")).getRect().width).isGreaterThan(100);
+        pages.browser.driver().executeScript("document.querySelector('td.choices button').click()");
+        pages.seeText("Redrive 1 message to shop-orders?");
+        assertThat(pages.see(By.tagName("dialog")).getRect().height).isLessThan(500);
+        pages.picture("causes-trace-dialog");
+    }
+
+    @Test
     void aShortenedTimeoutIsShownAsAChangeInTheCauseAndTheHistory() {
         client.createQueue("failed");
         String queue = client.createQueueWithDeadLetters("shop", "failed");

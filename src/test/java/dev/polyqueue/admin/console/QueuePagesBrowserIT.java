@@ -128,6 +128,66 @@ class QueuePagesBrowserIT {
                 .isEqualTo(pages.see(By.className("content")).getRect().width);
     }
 
+    @Test
+    void aGroupsDeadLettersAreAllRedrivenAndItsPageEndsWithIt() {
+        createOrders();
+        open("orders", "billing-dlq");
+        pages.press("Redrive all");
+        pages.seeText("Redrive 2 messages from billing-dlq to billing?");
+        pages.picture("group-redrive");
+        pages.press("Redrive");
+        pages.seeText("Returned 2 messages.");
+        assertThat(messages("primary-dlq")).hasSize(1);
+
+        client.status("DELETE", "/orders/groups/billing");
+
+        pages.seeTexts("h1", "Consumer group not found");
+        assertThat(pages.buttons()).isEmpty();
+        pages.see(By.linkText("All consumer groups")).click();
+        pages.see(By.className("groups"));
+    }
+
+    @Test
+    void aGroupsPageSaysWhyItLacksASearchedMessage() {
+        client.declare("""
+                oci:
+                  queues:
+                    - displayName: orders
+                      compartmentId: shop
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: review, filter: ':amount >= 1000'}]
+                """);
+        client.change("POST", "/orders/messages", "{'body':'small','attributes':[{'name':'amount','value':'50'}]}");
+        open("orders", "review");
+
+        pages.search("small");
+
+        pages.seeText("review gets only the messages that match :amount >= 1000");
+        pages.seeText("A matching message did not reach review");
+        assertThat(pages.texts(".missed .reasons")).singleElement().asString().contains("50");
+        pages.picture("missed");
+    }
+
+    @Test
+    void aDoubleClickOnShowMoreOpensNoRow() {
+        client.createQueue("orders");
+        client.sendMany("orders", 60);
+        pages.open(client.pathOf("orders"));
+
+        // One script, so that the second click follows the first in time, however busy the machine is
+        Object isIgnored = pages.browser.driver().executeScript("""
+                const button = arguments[0];
+                const click = (target, detail) =>
+                  target.dispatchEvent(new MouseEvent('click', { detail, bubbles: true, cancelable: true }));
+                click(button, 1);
+                return !click(document.querySelector('.list a.row'), 2);
+                """, pages.see(By.className("more")));
+
+        assertThat(isIgnored).isEqualTo(true);
+        pages.seeRows(60);
+        assertThat(pages.texts("article")).isEmpty();
+    }
+
     /** Of three orders, the primary group dead-letters one, and billing two. */
     private void createOrders() {
         client.declare("""

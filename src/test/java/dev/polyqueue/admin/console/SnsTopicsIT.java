@@ -69,6 +69,7 @@ class SnsTopicsIT {
                 .contains("must be an object or an array");
         assertThat(send("PATCH", path, "{\"Status\": \"PENDING\"}").statusCode())
                 .isEqualTo(400);
+        sns.sqs.createQueue(request -> request.queueName("dead"));
         send("PATCH", path, "{\"FilterPolicy\": {\"color\": [\"red\"]}, \"deadLetterQueue\": \"dead\"}");
         assertThat(sns.client
                         .getSubscriptionAttributes(get -> get.subscriptionArn(topic + ":" + name))
@@ -104,6 +105,7 @@ class SnsTopicsIT {
     void theDeadLetterQueueIsInTheAccountThatOwnsTheSubscription() {
         Sns other = Sns.newAccount();
         String subscription = other.subscribe(topic, "sqs", other.queue(), Map.of());
+        other.sqs.createQueue(request -> request.queueName("dead"));
 
         send("PATCH", "/subscriptions/" + Sns.nameOf(subscription), "{\"deadLetterQueue\": \"dead\"}");
 
@@ -112,6 +114,29 @@ class SnsTopicsIT {
                         .attributes()
                         .get("RedrivePolicy"))
                 .contains(other.account + ":dead");
+    }
+
+    @Test
+    void aDeadLetterQueueMustExistAndIsReportedOnceItIsGone() {
+        String dead = sns.queue();
+        String body = "{\"queue\": \"" + Sns.nameOf(sns.queue()) + "\", \"deadLetterQueue\": \"%s\"}";
+
+        assertThat(send("POST", "/subscriptions", body.formatted("typo")).body())
+                .contains("typo does not exist");
+        assertThat(json("").at("/subscriptions")).isEmpty();
+
+        send("POST", "/subscriptions", body.formatted(Sns.nameOf(dead)));
+        String path = "/subscriptions/" + json("").at("/subscriptions/0/name").stringValue();
+        assertThat(send("PATCH", path, "{\"deadLetterQueue\": \"typo\"}").body())
+                .contains("typo does not exist");
+        assertThat(json("").at("/subscriptions/0/deadLetterQueue/exists").booleanValue())
+                .isTrue();
+
+        sns.deleteQueue(dead);
+        assertThat(json("").at("/subscriptions/0/deadLetterQueue/exists").booleanValue())
+                .isFalse();
+        assertThat(send("PATCH", path, "{\"deadLetterQueue\": null}").statusCode())
+                .isEqualTo(204);
     }
 
     @Test

@@ -51,6 +51,11 @@ class TopicsBrowserIT {
         pages.field("Topic API").sendKeys("MNS");
         pages.press("Create");
         pages.seeText("published messages are discarded");
+        pages.press("Publish message");
+        pages.fill("Body", "Unheard");
+        pages.press("Publish");
+        pages.seeText("The topic had no subscriptions");
+        pages.press("Close");
 
         subscribe("to-queue", "acs:mns:any:1:queues/" + name);
         pages.see(By.linkText(name));
@@ -265,9 +270,13 @@ class TopicsBrowserIT {
         pages.fill("Filter", ":amount >= 1000");
         pages.seeText("Matches 1 of the latest 2 messages");
         pages.fill("Attribute", "amount");
-        pages.fill("Value", "999");
+        pages.fill("Value", "999" + Keys.ENTER); // saves nothing
         pages.seeText("Does not match a message with");
         pages.picture("group");
+        assertThat(json("GET", "/_polyqueue/queues/" + name, "")
+                        .at("/consumerGroupCount")
+                        .intValue())
+                .isEqualTo(1);
         pages.press("Create");
 
         pages.see(By.linkText("large <b>sums</b>"));

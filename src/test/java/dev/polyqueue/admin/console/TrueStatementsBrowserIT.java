@@ -116,6 +116,14 @@ class TrueStatementsBrowserIT {
 
         pages.press("Publish");
         pages.seeTexts(".publish .happening", "Delivered");
+        sns.client.publish(request -> request.topicArn(topic).message("same").messageGroupId("Ada"));
+        pages.browser.driver().executeScript("performance.clearResourceTimings()");
+        String wasPolledTwice =
+                "return performance.getEntries().filter(({ name }) => /tail.message/.test(name)).length > 1";
+        pages.browser.await().until(_ -> pages.browser.driver().executeScript(wasPolledTwice));
+        assertThat(pages.texts(".publish .happening"))
+                .as("after another's duplicate")
+                .containsExactly("Delivered");
         pages.press("Publish");
 
         pages.seeText("Deduplicated");

@@ -6,6 +6,7 @@ import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -195,5 +196,93 @@ class TruthfulAnswersIT {
                 .isEqualTo(status));
 
         assertThat(client.get("").at("/queues")).hasSize(status == 200 ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1234567890123456,SendMessage,RequestThrottled,queue,later,account 1234567890123456 belongs to MNS",
+        "oc1,SendMessage,AccessDenied,queue,later,account oc1 belongs to OCI",
+        ",PublishMessage,AccessDenied,topic,news,the topic news belongs to SNS",
+        ",SendMessage,RequestThrottled,queue,work,the queue work belongs to MNS",
+        ",SendMessage,AccessDenied,queue,'work ',Remove the spaces",
+        ",SendMessage,AccessDenied,queue,work,hits",
+        ",Publish,Throttled,topic,news,hits",
+        ",CreateQueue,RequestThrottled,queue,work,hits",
+        ",SendMessage,RequestThrottled,queue,later,hits"
+    })
+    void aFaultMustSuitTheApiOfItsAccountAndTarget(
+            @Nullable String account, String action, String error, String kind, String name, String expected) {
+        client.declare("{mns: {queues: [{name: work}]}, sns: {topics: [{name: news}]}}");
+        String path = "/_polyqueue/faults?account=" + (account == null ? client.account : account);
+        String fault = "{\"action\":\"%s\",\"error\":\"%s\",\"%s\":\"%s\"}".formatted(action, error, kind, name);
+
+        assertThat(client.sendJson("POST", path, fault).body()).contains(expected);
+    }
+
+    @Test
+    void theActionsForFaultsIncludeThoseOfSns() {
+        assertThat(client.read("/apis").at("/apis/0/actions").valueStream().map(JsonNode::stringValue))
+                .contains("SendMessage", "Publish")
+                .doesNotContain("PublishMessage");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NUMBER,'1,5',400",
+        "NUMBER,'',400",
+        "BINARY,hello!,400",
+        "BINARY,aGk,400",
+        "NUMBER,-1.5e3,201",
+        "BINARY,aGk=,201",
+        "STRING,'1,5!',201"
+    })
+    void anMnsAttributeMustBeOneThatTheSdksCanRead(String type, String value, int status) {
+        client.declare("mns: {queues: [{name: work}], topics: [{name: news}]}");
+        String message = "{\"body\":\"b\",\"attributes\":[{\"name\":\"a\",\"type\":\"%s\",\"value\":\"%s\"}]}"
+                .formatted(type, value);
+
+        for (String target : List.of("queues/work", "topics/news")) {
+            String path = "/_polyqueue/" + target + "/messages?api=MNS&account=" + client.account;
+            assertThat(client.sendJson("POST", path, message).statusCode())
+                    .as(target)
+                    .isEqualTo(status);
+        }
+    }
+
+    @Test
+    void aPublishSaysWhetherItWasADuplicateOrHadNoSubscription() {
+        String topic = sns.topic("news.fifo", Map.of("FifoTopic", "true", "ContentBasedDeduplication", "true"));
+        String path = "/_polyqueue/topics/news.fifo/messages?account=" + client.account;
+        String message = "{\"body\":\"%s\",\"messageGroup\":\"Ada\"}";
+
+        assertThat(client.sendJson("POST", path, message.formatted("a")).body()).contains("\"subscriptions\":0");
+        sns.rawQueue(topic, Map.of("FifoQueue", "true"));
+        assertThat(client.sendJson("POST", path, message.formatted("b")).body())
+                .contains("\"subscriptions\":1", "\"duplicate\":false");
+        assertThat(client.sendJson("POST", path, message.formatted("b")).body()).contains("\"duplicate\":true");
+    }
+
+    @Test
+    void aBinaryAttributeIsFoundByTheValueThatTheCausesShow() {
+        client.createQueue("failed");
+        for (String value : List.of("AAH/", "AAL/")) {
+            client.change(
+                    "POST",
+                    "/failed/messages",
+                    "{'body':'%1$s','attributes':[{'name':'code','type':'Binary','value':'%1$s'}]}".formatted(value));
+        }
+
+        assertThat(client.get("/failed/dead-letters?by=code").findValuesAsString("value"))
+                .contains("AAH/");
+        assertThat(client.listed("body", "/failed/messages?attribute.code=AAH/"))
+                .containsExactly("AAH/");
+    }
+
+    @Test
+    void aRefusedAdvanceNamesNoRequestThatAPersonCannotSend() {
+        assertThat(client.sendJson("POST", "/_polyqueue/clock/advance?account=" + client.account, "{\"by\":\"-5s\"}")
+                        .body())
+                .contains("can go back only to real time")
+                .doesNotContain("DELETE");
     }
 }

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.server;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
@@ -82,17 +83,21 @@ class AboutController {
      *
      * @param account the default account
      * @param region the default region
-     * @param errors the API's error codes
+     * @param actions the API's actions. Those of SQS include SNS and Lambda
+     * @param errors the error codes of those actions
      */
     record Api(String api, String account, String region, SortedSet<String> actions, SortedSet<String> errors) {
 
-        static Api of(QueueAdminAdapter api) {
-            return new Api(
-                    api.api().name(),
-                    api.defaultAccount(),
-                    api.defaultRegion(),
-                    new TreeSet<>(api.actions()),
-                    new TreeSet<>(api.errors()));
+        static Api of(QueueAdminAdapter api, List<ActionCatalog> catalogs) {
+            SortedSet<String> actions = new TreeSet<>();
+            SortedSet<String> errors = new TreeSet<>();
+            for (ActionCatalog catalog : catalogs) {
+                if (catalog.api().provider() == api.provider()) {
+                    actions.addAll(catalog.actions());
+                    errors.addAll(catalog.errors());
+                }
+            }
+            return new Api(api.api().name(), api.defaultAccount(), api.defaultRegion(), actions, errors);
         }
     }
 
@@ -103,7 +108,7 @@ class AboutController {
     Apis listApis() {
         return new Apis(apis.all().stream()
                 .sorted(Comparator.comparing(QueueAdminAdapter::api))
-                .map(Api::of)
+                .map(api -> Api.of(api, apis.catalogs()))
                 .toList());
     }
 

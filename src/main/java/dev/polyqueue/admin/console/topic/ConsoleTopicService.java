@@ -120,8 +120,8 @@ class ConsoleTopicService {
     private SubscriptionView view(Topic topic, Subscription subscription, @Nullable WaitingPushes waiting) {
         Failure failure = topicApis.latestFailure(topic, subscription).orElse(null);
         SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
-        QueueKey queue = topic.queueOf(subscription);
-        boolean isQueueMissing = queue != null && queues.find(queue).isEmpty();
+        LinkedQueue queue = linked(topic.queueOf(subscription));
+        boolean isQueueMissing = queue != null && !queue.exists();
         return new SubscriptionView(
                 subscription.name(),
                 described.label(),
@@ -131,14 +131,24 @@ class ConsoleTopicService {
                 described.pending(),
                 isQueueMissing ? "The queue does not exist, so it gets no messages." : described.note(),
                 described.attributes(),
-                LinkedQueue.of(queue),
-                LinkedQueue.of(topic.deadLetterQueueOf(subscription)),
+                queue,
+                linked(topic.deadLetterQueueOf(subscription)),
                 deliveries.of(subscription),
                 waiting == null ? 0 : waiting.messages(),
                 waiting == null ? 0 : waiting.failures(),
                 waiting == null ? null : Instant.ofEpochMilli(waiting.dueAt()),
                 failure == null ? null : failure.reason(),
                 failure == null ? null : failure.age().toSeconds());
+    }
+
+    private @Nullable LinkedQueue linked(@Nullable QueueKey key) {
+        return key == null
+                ? null
+                : new LinkedQueue(
+                        key.account(),
+                        key.region(),
+                        key.name(),
+                        queues.find(key).isPresent());
     }
 
     private Topic find(TopicReference reference) {
@@ -183,7 +193,12 @@ class ConsoleTopicService {
 
     PublishedMessage publish(TopicReference reference, TopicMessage message, String origin) {
         Topic topic = find(reference);
-        return new PublishedMessage(Futures.await(topicApis.of(topic).publish(topic, message, origin)));
+        TopicAdminAdapter adapter = topicApis.of(topic);
+        TopicAdminAdapter.Accepted accepted = Futures.await(adapter.publish(topic, message, origin));
+        return new PublishedMessage(
+                accepted.messageId(),
+                accepted.duplicate(),
+                adapter.subscriptions(topic).size());
     }
 
     void subscribe(TopicReference reference, Map<String, @Nullable Object> attributes) {

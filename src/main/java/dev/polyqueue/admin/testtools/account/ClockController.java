@@ -136,7 +136,7 @@ class ClockController {
         Duration by = Durations.parse("by", text);
         if (by.isNegative() || by.compareTo(MAX_ADVANCE) > 0) {
             throw new InvalidRequestException("\"by\" must be from 0s to " + MAX_ADVANCE.toDays() + "d, not " + text
-                    + ". To return to real time, send DELETE " + TestToolsPaths.BASE + "/clock");
+                    + ". A clock can go back only to real time");
         }
         return by;
     }

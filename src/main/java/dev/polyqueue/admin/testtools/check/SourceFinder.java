@@ -79,6 +79,15 @@ final class SourceFinder {
         return lookUp(accounts, filter).sources();
     }
 
+    /** The providers that have the queue or topic that a filter names; empty if it names none. */
+    List<Provider> providers(Set<String> accounts, SourceFilter filter) {
+        return filter.name() == null
+                ? List.of()
+                : selected(existing(accounts, filter), filter.whole()).stream()
+                        .map(EventSource::provider)
+                        .toList();
+    }
+
     /** The results of {@link #resolve} and {@link #find}. */
     record Lookup(SourceFilter resolved, List<EventSource> sources) {}
 

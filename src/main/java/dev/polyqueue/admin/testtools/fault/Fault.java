@@ -100,6 +100,11 @@ public final class Fault {
         return request;
     }
 
+    /** The APIs whose requests it matches. */
+    public Set<Api> apis() {
+        return apis.keySet();
+    }
+
     public Effect effect() {
         return effect;
     }

@@ -60,6 +60,11 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter {
     }
 
     @Override
+    public boolean isAccount(String account) {
+        return MnsSettings.isAccount(account);
+    }
+
+    @Override
     public String messageId(long id) {
         return Ids.ofMessage(id);
     }

@@ -4,6 +4,7 @@ import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.api.mns.error.ErrorCode;
+import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.XmlElement;
 import dev.polyqueue.api.mns.xml.XmlWriter;
@@ -11,14 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts messages from the console and the test tools to SendMessage and PublishMessage bodies. */
 public final class OutgoingMessages {
 
+    private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+
     private OutgoingMessages() {}
 
-    /** @throws MnsException if the message has characters that XML does not allow */
+    /** @throws MnsException if the message has characters that XML does not allow, or an unreadable attribute */
     static XmlElement document(OutgoingMessage message) {
         List<XmlElement> children = new ArrayList<>();
         add(children, "MessageBody", message.body());
@@ -42,7 +46,7 @@ public final class OutgoingMessages {
         return new XmlElement("Message", "", children);
     }
 
-    /** @throws MnsException if the message has characters that XML does not allow */
+    /** @throws MnsException if the message has characters that XML does not allow, or an unreadable attribute */
     public static XmlElement document(TopicMessage message) {
         List<XmlElement> children = new ArrayList<>(document(message.content()).children());
         add(children, "MessageTag", message.tag());
@@ -50,11 +54,24 @@ public final class OutgoingMessages {
     }
 
     private static XmlElement element(String name, Attribute attribute) {
+        String type = type(attribute.type());
+        String value = Objects.toString(attribute.value(), "");
+        checkValue(attribute.name(), type, value);
         List<XmlElement> children = new ArrayList<>();
         add(children, "Name", attribute.name());
-        add(children, "Type", type(attribute.type()));
-        add(children, "Value", Objects.toString(attribute.value(), ""));
+        add(children, "Type", type);
+        add(children, "Value", value);
         return new XmlElement(name, "", children);
+    }
+
+    /** MNS leaves this check to its SDKs, which then cannot read any batch that has such a value. */
+    private static void checkValue(@Nullable String name, String type, String value) {
+        if (type.equals("NUMBER") && !NUMBER.matcher(value).matches()) {
+            throw MnsErrors.invalidArgument("The attribute " + name + " must be a number, such as 1.5");
+        }
+        if (type.equals("BINARY") && !Attribute.isBase64(value)) {
+            throw MnsErrors.invalidArgument("The attribute " + name + " must be in Base64, with its padding");
+        }
     }
 
     private static void add(List<XmlElement> children, String name, @Nullable Object value) {

@@ -12,7 +12,6 @@ import dev.polyqueue.api.mns.subscription.SubscribeRequest;
 import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
 import dev.polyqueue.api.mns.topic.MnsTopicService;
 import dev.polyqueue.api.mns.topic.PublishMessageRequest;
-import dev.polyqueue.api.mns.topic.PublishMessageResponse;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.account.Account;
@@ -108,13 +107,13 @@ class MnsTopicAdminAdapter implements TopicAdminAdapter {
     }
 
     @Override
-    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+    public CompletableFuture<Accepted> publish(Topic topic, TopicMessage message, String origin) {
         try {
             return topics.publish(
                             topic,
                             requests.read(OutgoingMessages.document(message), PublishMessageRequest.class),
                             Objects.requireNonNullElse(settings.publicBaseUrl(), origin))
-                    .thenApply(PublishMessageResponse::messageId);
+                    .thenApply(published -> new Accepted(published.messageId(), false));
         } catch (MnsException refused) {
             throw InvalidRequestException.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
         }

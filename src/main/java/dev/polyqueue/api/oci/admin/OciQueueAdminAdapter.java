@@ -160,6 +160,11 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     }
 
     @Override
+    public boolean isAccount(String account) {
+        return Tenancies.isAccount(account);
+    }
+
+    @Override
     public String messageId(long id) {
         return String.valueOf(MessageIds.toApi(id));
     }

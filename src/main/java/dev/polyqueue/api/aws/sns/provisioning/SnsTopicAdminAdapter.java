@@ -24,6 +24,9 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
@@ -57,6 +60,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
     private static final Set<String> POLICIES = Set.of(FILTER_POLICY, DELIVERY_POLICY, REDRIVE_POLICY);
 
     private final TopicService topics;
+    private final QueueService queues;
     private final PushPolicy pushPolicy;
     private final AwsSettings settings;
     private final ClockRegistry clocks;
@@ -65,6 +69,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
 
     SnsTopicAdminAdapter(
             TopicService topics,
+            QueueService queues,
             PushPolicy pushPolicy,
             AwsSettings settings,
             ClockRegistry clocks,
@@ -73,6 +78,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
         this.functions = functions;
         this.messages = messages;
         this.topics = topics;
+        this.queues = queues;
         this.pushPolicy = pushPolicy;
         this.settings = settings;
         this.clocks = clocks;
@@ -148,6 +154,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
         Placement placement = Placement.of(topic.account(), topic.key().region());
         DeclaredSubscription declared = new RequestDeclaration(body)
                 .read((value, problems) -> SubscriptionReader.read(value, rules(topic), placement, problems));
+        checkDeadLetterQueue(body, placement);
         Subscription.Draft wanted = declared.draft(topic.definition());
         pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequestException::new);
         edit(topic, locked -> {
@@ -171,6 +178,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
                 .unchangeable(
                         SubscriptionReader.QUEUE, SubscriptionReader.FUNCTION, PROTOCOL, SubscriptionReader.ENDPOINT)
                 .read((value, problems) -> SubscriptionReader.readChanges(value, rules(topic), placement, problems));
+        checkDeadLetterQueue(body, placement);
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);
             return locked.change(
@@ -194,11 +202,21 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
     }
 
     @Override
-    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+    public CompletableFuture<Accepted> publish(Topic topic, TopicMessage message, String origin) {
         try {
             return messages.publish(topic, message, Objects.requireNonNullElse(settings.publicBaseUrl(), origin));
         } catch (AwsException refused) {
             throw new InvalidRequestException(Objects.toString(refused.getMessage()));
+        }
+    }
+
+    /** SNS accepts any name, and then loses the dead letters. */
+    private void checkDeadLetterQueue(Map<String, ?> body, Placement placement) {
+        String name = Objects.toString(body.get(SubscriptionReader.DEAD_LETTER_QUEUE), "");
+        QueueKey key = new QueueKey(Provider.AWS, placement.account(), placement.region(), name);
+        if (!name.isEmpty() && queues.find(key).isEmpty()) {
+            throw new InvalidRequestException("The dead-letter queue %s does not exist in account %s and region %s"
+                    .formatted(name, key.account(), key.region()));
         }
     }
 

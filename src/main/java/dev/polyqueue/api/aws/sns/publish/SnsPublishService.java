@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sns.publish;
 
 import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.TopicAdminAdapter.Accepted;
 import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.BatchResultErrorEntry;
@@ -76,12 +77,12 @@ public class SnsPublishService {
     }
 
     /**
-     * Publishes a message from the console, and completes with its message ID.
+     * Publishes a message from the console.
      *
      * @param topic was read from the database for this request
      * @throws AwsException if the message is not valid for the topic
      */
-    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+    public CompletableFuture<Accepted> publish(Topic topic, TopicMessage message, String origin) {
         Map<String, MessageAttributeValue> attributes = new LinkedHashMap<>();
         for (OutgoingMessage.Attribute attribute : message.content().attributes()) {
             String type = Objects.requireNonNullElse(attribute.type(), "String");
@@ -102,8 +103,11 @@ public class SnsPublishService {
                 attributes,
                 message.messageGroup(),
                 message.deduplicationId());
-        return publish(topic, () -> topic, same -> List.of(MessageRules.check(topic, request, null, origin)))
-                .thenApply(results -> results.get(0).messageId());
+        List<SnsMessage> messages = List.of(MessageRules.check(topic, request, null, origin));
+        return publisher
+                .publish(topic, () -> topic, same -> entries(topic, messages))
+                .thenApply(List::getFirst)
+                .thenApply(published -> new Accepted(MessageIds.messageId(published.id()), published.duplicate()));
     }
 
     private static String target(PublishRequest request) {

@@ -85,6 +85,11 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
     }
 
     @Override
+    public boolean isAccount(String account) {
+        return AwsSettings.isAccount(account);
+    }
+
+    @Override
     public String messageId(long id) {
         return MessageIds.messageId(id);
     }
