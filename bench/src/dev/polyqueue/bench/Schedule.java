@@ -3,12 +3,17 @@ package dev.polyqueue.bench;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Gatherers;
 
-/** Warms the contenders up and measures them, one at a time and in turn, so that all meet the same disturbances. */
+/** Warms the contenders up and measures them, in turn or together, so that all meet the same disturbances. */
 record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results results) {
 
     private static final Duration WARM_UP_ROUND = Duration.ofSeconds(9);
@@ -19,7 +24,12 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
     /** A compiler that takes less than this share of a core has done most of its work. */
     private static final double QUIET = 0.1;
 
-    private record Entry(Case measured, Contender contender, Deployment deployment, Workload workload) {}
+    private record Entry(Case measured, Contender contender, Deployment deployment, Workload workload) {
+
+        String failure() {
+            return "`%s` failed in the case `%s`".formatted(contender.name(), measured.name());
+        }
+    }
 
     private interface Step {
         void run() throws Exception;
@@ -112,12 +122,25 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
     }
 
     private void measure(List<Entry> entries) throws InterruptedException {
+        int atOnce = timing.together() ? contenders.size() : 1;
         for (int repetition = 0; repetition < timing.repetitions(); repetition++) {
-            for (Entry entry : inTurn(entries, repetition)) {
-                awaitQuiet();
-                attempt(entry, () -> record(entry, entry.workload.run(timing.duration())));
+            for (List<Entry> ofCase : inTurn(entries, repetition)) {
+                for (List<Entry> group : ofCase.stream().gather(Gatherers.windowFixed(atOnce)).toList()) {
+                    awaitQuiet();
+                    measureAtOnce(group);
+                }
             }
         }
+    }
+
+    private void measureAtOnce(List<Entry> entries) {
+        Map<Entry, Future<Measurement>> runs = new LinkedHashMap<>();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            entries.stream()
+                    .filter(entry -> !results.failures().contains(entry.failure()))
+                    .forEach(entry -> runs.put(entry, threads.submit(() -> entry.workload.run(timing.duration()))));
+        }
+        runs.forEach((entry, run) -> attempt(entry, () -> record(entry, run.get())));
     }
 
     private void record(Entry entry, Measurement measurement) {
@@ -136,12 +159,12 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
     }
 
     /** Rotates the contenders, so that the previous case's leftovers don't always hit the same one. */
-    private static List<Entry> inTurn(List<Entry> entries, int repetition) {
+    private static Collection<List<Entry>> inTurn(List<Entry> entries, int repetition) {
         Map<Case, List<Entry>> byCase = new LinkedHashMap<>();
         entries.forEach(entry ->
                 byCase.computeIfAbsent(entry.measured, key -> new ArrayList<>()).add(entry));
         byCase.values().forEach(ofCase -> Collections.rotate(ofCase, -repetition));
-        return byCase.values().stream().flatMap(List::stream).toList();
+        return byCase.values();
     }
 
     /**
@@ -164,7 +187,7 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
 
     /** A failure of Polyqueue ends the run. Another product only drops out of the case, and the report says so. */
     private void attempt(Entry entry, Step step) {
-        String failure = "`%s` failed in the case `%s`".formatted(entry.contender.name(), entry.measured.name());
+        String failure = entry.failure();
         if (results.failures().contains(failure)) {
             return;
         }

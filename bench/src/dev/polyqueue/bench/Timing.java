@@ -33,6 +33,13 @@ final class Timing {
             description = "Idle time before memory is measured (${DEFAULT-VALUE})")
     private int rest = 30;
 
+    @Option(names = "--together", description = "Measure a case on all contenders at the same moment")
+    private boolean together;
+
+    boolean together() {
+        return together;
+    }
+
     Duration warmUp() {
         return Duration.ofSeconds(warmUp);
     }
@@ -55,7 +62,13 @@ final class Timing {
 
     String describe() {
         return ("Each contender was warmed up until its JIT compiler settled, for %d to %d s. %d repetitions of %d s. "
-                        + "Memory after load was read after %d s of rest.")
-                .formatted(warmUp, maxWarmUp().toSeconds(), repetitions, seconds, rest);
+                        + "Memory after load was read after %d s of rest.%s")
+                .formatted(
+                        warmUp,
+                        maxWarmUp().toSeconds(),
+                        repetitions,
+                        seconds,
+                        rest,
+                        together ? " The contenders ran at the same moment, so only their ratios count." : "");
     }
 }
