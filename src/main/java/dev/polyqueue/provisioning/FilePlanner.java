@@ -1,6 +1,7 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.DefinitionLimitException;
+import dev.polyqueue.engine.applied.AppliedFile;
 import dev.polyqueue.engine.applied.AppliedFileService;
 import dev.polyqueue.engine.rollcall.RollCallService;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -47,7 +48,20 @@ public final class FilePlanner {
     public Plan plan(Upload upload, Map<String, String> names) {
         Problems problems = new Problems();
         Supplier<FileApplier> run = read(upload, names, problems);
-        return problems.count() > 0 ? Plan.refused(problems) : run.get().plan();
+        return problems.count() > 0
+                ? Plan.refused(problems)
+                : betweenApplies(() -> run.get().plan());
+    }
+
+    /**
+     * Repeats a reading during which files were applied, because it may mix both states. Only then does it take a turn,
+     * so that viewers' plans do not hold up an apply.
+     */
+    <T> T betweenApplies(Supplier<T> reading) {
+        AppliedFileService records = beans.getBean(AppliedFileService.class);
+        List<AppliedFile> before = records.all();
+        T result = reading.get();
+        return records.all().equals(before) ? result : records.exclusively(reading);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.SessionFactory;
@@ -211,6 +212,18 @@ class PlanAndApplyIT extends RestartFixture {
         assertThat(forced.statusCode()).isEqualTo(400);
 
         assertThat(state() + records()).isEqualTo(before);
+    }
+
+    @Test
+    void aPlanThatOverlapsAnApplyIsMadeAgain() {
+        start(NAMED + BEFORE);
+        FilePlanner planner = server.bean(FilePlanner.class);
+        AtomicInteger readings = new AtomicInteger();
+
+        assertThat(planner.betweenApplies(readings::incrementAndGet)).isOne();
+        String seen = planner.betweenApplies(() -> readings.incrementAndGet() == 2 ? apply(NAMED + AFTER) : "again");
+
+        assertThat(seen).isEqualTo("again");
     }
 
     @Test
