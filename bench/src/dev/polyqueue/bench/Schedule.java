@@ -125,7 +125,8 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
         int atOnce = timing.together() ? contenders.size() : 1;
         for (int repetition = 0; repetition < timing.repetitions(); repetition++) {
             for (List<Entry> ofCase : inTurn(entries, repetition)) {
-                for (List<Entry> group : ofCase.stream().gather(Gatherers.windowFixed(atOnce)).toList()) {
+                for (List<Entry> group :
+                        ofCase.stream().gather(Gatherers.windowFixed(atOnce)).toList()) {
                     awaitQuiet();
                     measureAtOnce(group);
                 }
