@@ -4,7 +4,7 @@
 #   -Dname=value, -Xmx1g, ...   JVM options, as in JAVA_OPTS
 #   --name=value                server settings
 #   backup FILE, restore FILE   a command to run instead of the server; it must come first
-#   validate FILE...            likewise, as are plan and apply
+#   validate FILE...            likewise, as are plan, apply and the other commands that call a running server
 set -euo pipefail
 
 home=$(dirname "$(readlink -f "$0")")
@@ -58,7 +58,8 @@ export CURL_HOME=${CURL_HOME:-$home/init-scripts} WGETRC=${WGETRC:-$home/init-sc
 
 read -rd '' -a options <<<"${JAVA_OPTS:-}" || true
 settings=()
-if (($# > 0)) && [[ ! $1 =~ ^(-.*|backup|restore|validate|plan|apply)$ ]]; then
+commands='backup|restore|validate|plan|apply|queues|find|dead-letters|tasks|redrive|replay|pause|resume|export|import|delete'
+if (($# > 0)) && [[ ! $1 =~ ^(-.*|$commands)$ ]]; then
   # Ignoring a setting is unsafe: without its keys file, for example, the server would be open
   if [[ " $*" =~ [[:space:]](--|-D)?((polyqueue|server|spring|management)\.[^[:space:]=]+)= ]]; then
     echo "The command can contain only options, such as --${BASH_REMATCH[2]}=..., but it starts with \"${1%%[ =]*}\"." >&2

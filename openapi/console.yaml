@@ -262,6 +262,68 @@ paths:
                 $ref: "#/components/schemas/QueueView"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/lookup:
+    get:
+      tags:
+      - Queues
+      summary: Lists the queues that a name can mean
+      description: "These include OCI dead-letter queues, which other requests address as a group of their queue."
+      operationId: lookUpQueue
+      parameters:
+      - name: name
+        in: query
+        description: "A name that the screens show, a queue's key, or its OCID"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: One of the queue's consumer groups or dead-letter groups
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Candidates"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
   /_polyqueue/queue-file:
     get:
       tags:
@@ -3368,6 +3430,63 @@ components:
       - changed
       - done
       - withoutSource
+    Candidate:
+      type: object
+      description: "A queue, or one of its groups, that a name can mean."
+      properties:
+        name:
+          type: string
+          description: The queue's name
+        key:
+          type: string
+          description: Identifies the queue in its account
+        uniqueName:
+          type: string
+          description: "The name or, if that is ambiguous even within its API, account and region, the key"
+        api:
+          type: string
+        account:
+          type: string
+        region:
+          type: string
+        defaultAccount:
+          type: boolean
+          description: Whether the account is its API's default account
+        group:
+          type: string
+          description: The group's key; absent if the whole queue is meant
+        groupName:
+          type: string
+          description: That group's name on the screens
+        now:
+          type: string
+          format: date-time
+          description: The time on the account's clock
+        deadLetters:
+          type: array
+          description: "Where to look for its dead letters, in the same API, account and region"
+          items:
+            $ref: "#/components/schemas/DeadLetterPlace"
+      required:
+      - account
+      - api
+      - deadLetters
+      - defaultAccount
+      - key
+      - name
+      - now
+      - region
+      - uniqueName
+    Candidates:
+      type: object
+      properties:
+        candidates:
+          type: array
+          description: "At least one, and at most the first 100"
+          items:
+            $ref: "#/components/schemas/Candidate"
+      required:
+      - candidates
     ChangedClock:
       type: object
       properties:
@@ -3525,6 +3644,25 @@ components:
       - messages
       - newest
       - oldest
+    DeadLetterPlace:
+      type: object
+      description: A dead-letter queue.
+      properties:
+        name:
+          type: string
+          description: Its name on the screens
+        key:
+          type: string
+          description: "The key of the queue that it is, or that it belongs to"
+        group:
+          type: string
+          description: Its key in that queue; absent unless it is a dead-letter group
+        source:
+          type: string
+          description: The source of the dead letters that are meant; absent if all are
+      required:
+      - key
+      - name
     DeliveryCounts:
       type: object
       description: "The delivery outcomes for a subscription or consumer group, on this server since it started."
@@ -5696,6 +5834,7 @@ x-operation-order:
 - listAccounts
 - listClocks
 - listQueues
+- lookUpQueue
 - exportQueueFile
 - planQueueFiles
 - applyQueueFiles

@@ -196,7 +196,7 @@ check_builder "the classic builder" 0
 check_builder BuildKit 1
 check "it runs under the Kubernetes manifest's limits, and uses the AOT cache with 512 MiB" pod_on_external_database
 check "so does the bundled PostgreSQL, which keeps its messages when the volume's modes are widened" pod_on_bundled_database
-check "the command in docs/guides/queue-files.md loads its OCI sample" oci_sample
+check "the command in docs/guides/queue-files.md loads its OCI sample, which the image's command queues lists" oci_sample
 check "the commands in docs/operations/access-control.md: a signed request passes, and an unsigned one does not" keys_commands
 check "compose.embedded.yml refuses a missing queue file, loads ElasticMQ's, and is strict" embedded_queue_file
 check "the command in docs/guides/docker-compose.md passes, then fails without its dead-letter queue or with a bug" go_commands

@@ -94,6 +94,7 @@ oci_sample() {
 
 has_oci_sample() {
   curl -fsS "$1/_polyqueue/accounts/default" | grep '"api":"OCI","name":"orders".*"name":"review"'
+  docker run --rm --network host polyqueue queues orders --url "$1" | grep -E '^orders +OCI '
 }
 
 keys_commands() {

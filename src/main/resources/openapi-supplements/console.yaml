@@ -43,6 +43,11 @@ operations:
   listQueues:
     parameters: {limit: {example: 10}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  lookUpQueue:
+    parameters: {name: {example: peeked}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   exportQueueFile:
     responses:
       '200': {description: The queue file}

@@ -290,6 +290,8 @@ class ArchitectureTest {
                     "platform.push",
                     "platform.http.AllowedHosts",
                     "platform.metrics.ScrapeQuery",
+                    "command.Interruption",
+                    "command.ServerClient",
                     "launcher",
                     "cache")))
             .should()

@@ -61,7 +61,7 @@ final class ApplyCommand implements Runnable {
 
     /** Returns only if the plan may be applied. */
     private void show(Plan plan) {
-        PlanText.lines(plan).forEach(server.json ? terminal::error : terminal::print);
+        PlanText.lines(plan).forEach(server::say);
         if (!plan.possible()) {
             if (server.json) {
                 server.printJson(plan);

@@ -16,6 +16,25 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(name = "java -jar polyqueue.jar")
 public final class Commands {
 
+    /** All but the launcher's. */
+    static final List<String> NAMES = List.of(
+            "validate",
+            "plan",
+            "apply",
+            "backup",
+            "restore",
+            "queues",
+            "find",
+            "dead-letters",
+            "tasks",
+            "redrive",
+            "replay",
+            "delete",
+            "pause",
+            "resume",
+            "export",
+            "import");
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -31,17 +50,23 @@ public final class Commands {
      * @param application the main class, beside which the settings are listed
      */
     public static int run(Class<?> application, List<String> arguments) {
-        return run(application, arguments, Terminal.ofProcess());
+        Terminal terminal = Terminal.ofProcess();
+        try {
+            return run(application, arguments, terminal);
+        } finally {
+            terminal.interruption().explain(null);
+        }
     }
 
     static int run(Class<?> application, List<String> arguments, Terminal terminal) {
-        CommandLine line = new CommandLine(new Commands())
-                .addSubcommand(new ValidateCommand(new SettingOptions(application), terminal))
-                .addSubcommand(new PlanCommand(terminal))
-                .addSubcommand(new ApplyCommand(terminal))
-                .addSubcommand(new DatabaseCommand.Backup(new SettingOptions(application), terminal))
-                .addSubcommand(new DatabaseCommand.Restore(new SettingOptions(application), terminal));
-        LauncherCommand.addAllTo(line);
+        CommandLine line = new CommandLine(new Commands());
+        // Inspecting a command's options is slow, so the others are added only to suggest one
+        if (!arguments.isEmpty() && NAMES.contains(arguments.getFirst())) {
+            line.addSubcommand(create(arguments.getFirst(), application, terminal));
+        } else {
+            NAMES.forEach(name -> line.addSubcommand(create(name, application, terminal)));
+            LauncherCommand.addAllTo(line);
+        }
         SettingOptions.allowIn(line);
         return line.setExpandAtFiles(false) // a file's name may begin with @
                 .setOut(terminal.out())
@@ -55,6 +80,28 @@ public final class Commands {
                     return ExitCode.SOFTWARE;
                 })
                 .execute(arguments.toArray(String[]::new));
+    }
+
+    private static Object create(String name, Class<?> application, Terminal terminal) {
+        return switch (name) {
+            case "validate" -> new ValidateCommand(new SettingOptions(application), terminal);
+            case "plan" -> new PlanCommand(terminal);
+            case "apply" -> new ApplyCommand(terminal);
+            case "backup" -> new DatabaseCommand.Backup(new SettingOptions(application), terminal);
+            case "restore" -> new DatabaseCommand.Restore(new SettingOptions(application), terminal);
+            case "queues" -> new QueuesCommand(terminal);
+            case "find" -> new FindCommand(terminal);
+            case "dead-letters" -> new DeadLettersCommand(terminal);
+            case "tasks" -> new TasksCommand(terminal);
+            case "redrive" -> new BulkCommand.Redrive(terminal);
+            case "replay" -> new BulkCommand.Replay(terminal);
+            case "delete" -> new BulkCommand.Delete(terminal);
+            case "pause" -> new PauseCommand.Pause(terminal);
+            case "resume" -> new PauseCommand.Resume(terminal);
+            case "export" -> new ExportCommand(terminal);
+            case "import" -> new ImportCommand(terminal);
+            default -> throw new IllegalArgumentException(name);
+        };
     }
 
     private static int refuse(ParameterException mistake, Terminal terminal) {

@@ -7,7 +7,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -65,6 +67,24 @@ final class ServerOptions {
                 .writer()
                 .with(JsonWriteFeature.ESCAPE_NON_ASCII)
                 .writeValueAsString(result));
+    }
+
+    /** The options that make another command call the same server in the same way. */
+    List<String> given() {
+        List<String> given = new ArrayList<>();
+        Optional.ofNullable(url).ifPresent(value -> given.addAll(List.of("--url", value)));
+        Optional.ofNullable(user).ifPresent(value -> given.addAll(List.of("--user", value)));
+        Optional.ofNullable(passwordFile).ifPresent(value -> given.addAll(List.of("--password-file", value)));
+        return given;
+    }
+
+    /** Prints a line for people, which {@code --json} moves out of the result. */
+    void say(String line) {
+        if (json) {
+            terminal.error(line);
+        } else {
+            terminal.print(line);
+        }
     }
 
     private Optional<String> orVariable(@Nullable String option, String variable) {

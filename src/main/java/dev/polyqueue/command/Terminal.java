@@ -1,22 +1,31 @@
 package dev.polyqueue.command;
 
-import dev.polyqueue.platform.log.PrintableLog;
+import dev.polyqueue.platform.log.PrintableText;
 import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A command's surroundings.
  *
+ * @param data standard output for a file's bytes. Unlike {@code out}, it reports a full disk
+ * @param isErrWatched whether {@code err} is a terminal, which it can be while {@code out} is a file
  * @param variables the environment variables
  * @param person null if no person is there to answer, as in a pipe or in CI
  */
 record Terminal(
         PrintWriter out,
         PrintWriter err,
+        OutputStream data,
+        BooleanSupplier isErrWatched,
+        Interruption interruption,
         Map<String, String> variables,
         @Nullable Person person) {
 
@@ -31,9 +40,13 @@ record Terminal(
 
     static Terminal ofProcess() {
         Console console = System.console();
+        PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
         return new Terminal(
                 new PrintWriter(System.out, true, System.out.charset()),
-                new PrintWriter(System.err, true, System.err.charset()),
+                err,
+                new FileOutputStream(FileDescriptor.out),
+                StandardError::isTerminal,
+                Interruption.ofProcess(err),
                 System.getenv(),
                 console == null ? null : (question, isSecret) -> ask(console, question, isSecret));
     }
@@ -48,12 +61,12 @@ record Terminal(
 
     /** Prints a line of the result. Its text cannot control the terminal. */
     void print(String line) {
-        out.println(PrintableLog.escape(line));
+        out.println(PrintableText.escape(line));
     }
 
     /** Like {@link #print}, for an error or a warning. */
     void error(String line) {
-        err.println(PrintableLog.escape(line));
+        err.println(PrintableText.escape(line));
     }
 
     /**

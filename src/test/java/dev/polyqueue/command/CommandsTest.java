@@ -7,18 +7,31 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class CommandsTest {
 
+    static Stream<String> commands() {
+        return Stream.concat(Commands.NAMES.stream(), Stream.of("lease", "status", "stop", "prepare"));
+    }
+
+    @Test
+    void theImagePassesOnEveryCommandButTheLaunchers() throws IOException {
+        String list = Files.readString(Path.of("docker/docker-entrypoint.sh")).split("\ncommands='|'\nif ")[1];
+
+        assertThat(list.split("\\|")).containsExactlyInAnyOrderElementsOf(Commands.NAMES);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"validate", "plan", "apply", "backup", "restore", "lease", "status", "stop", "prepare"})
+    @MethodSource("commands")
     void everyCommandHasItsOwnHelpAndIsInTheMainOne(String command) {
         assertThat(CommandRun.of(command, "--help").expect(0)).startsWith("Usage: java -jar polyqueue.jar " + command);
-        assertThat(Usage.answer(new String[] {"--help"})).containsPattern("(?m)^  (\\w+, )?" + command);
+        assertThat(Usage.answer(new String[] {"--help"})).containsPattern("(?m)^  ([\\w-]+, )*" + command);
     }
 
     @ParameterizedTest
@@ -46,6 +59,9 @@ class CommandsTest {
             apply q.yaml --ulr=x   | Unknown option --ulr. Did you mean --url?
             apply q --password=x   | Unknown option --password.
             backup one two         | Unexpected argument two
+            redirve orders         | Unknown command redirve. Did you mean redrive?
+            delete                 | Missing required parameter
+            find --since 24        | Invalid value for option '--since': '24' is not a time like 24h
             stop all               | Unexpected argument all
             """)
     void wrongArgumentsAreRefusedInOneLine(String line, String reason) {

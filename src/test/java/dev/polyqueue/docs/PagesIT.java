@@ -75,7 +75,7 @@ class PagesIT {
                     "\"MessageBody\":\"Two\"",
                     "\"MessageBody\":\"Hello in JSON\""),
             "docs/guides/console.md",
-            List.of("found: order 42\n", "imported: 2\n", "redriven: 2\n", "deleted: 1\n"),
+            List.of("\"body\":\"order 42\""),
             "docs/guides/sns.md",
             List.of("Hello", "its filter policy does not match"),
             "docs/guides/oci-queue.md",

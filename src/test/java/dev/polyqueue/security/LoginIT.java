@@ -287,6 +287,26 @@ class LoginIT {
     }
 
     @Test
+    void aViewersCommandsReadAndOnlyAnOperatorsChange() {
+        send(TestUsers.OPERATOR, createQueue("commanded"));
+        Map<String, String> login = Map.of("POLYQUEUE_URL", server.url(), "POLYQUEUE_PASSWORD", TestUsers.PASSWORD);
+
+        for (String command : List.of("queues", "find", "dead-letters", "tasks", "export")) {
+            CommandRun.of(login, null, command, "commanded", "--user", TestUsers.VIEWER)
+                    .expect(0);
+            assertThat(CommandRun.of(login, null, command, "commanded").expect(1))
+                    .contains("requires a login");
+        }
+        for (String command : List.of("pause", "resume", "delete")) {
+            assertThat(CommandRun.of(login, null, command, "commanded", "--user", TestUsers.VIEWER)
+                            .expect(1))
+                    .contains("require the operator role");
+            CommandRun.of(login, null, command, "commanded", "--user", TestUsers.OPERATOR)
+                    .expect(0);
+        }
+    }
+
+    @Test
     @ExtendWith(OutputCaptureExtension.class)
     @ResourceLock(Resources.SYSTEM_OUT)
     void changesExportsAndLoginsAreLoggedWithoutMessagesAndPasswords(CapturedOutput log) {

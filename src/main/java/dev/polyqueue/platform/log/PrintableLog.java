@@ -6,8 +6,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +19,8 @@ import org.springframework.boot.logging.logback.ExtendedWhitespaceThrowableProxy
  */
 public final class PrintableLog {
 
-    /** Keeps a message's line breaks. Any caller's text in it must have gone through {@link #escape}. */
+    /** Keeps a message's line breaks. Any caller's text in it must have gone through {@link PrintableText}. */
     public static final Marker MULTILINE = MarkerFactory.getMarker("MULTILINE");
-
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private PrintableLog() {}
 
@@ -37,19 +33,6 @@ public final class PrintableLog {
         PatternLayout.DEFAULT_CONVERTER_SUPPLIER_MAP.put("ex", StackTrace::new);
     }
 
-    /** Writes unprintable characters as Java's escape sequences. */
-    public static String escape(String text) {
-        return UNPRINTABLE
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group().chars().mapToObj(PrintableLog::sequence).collect(Collectors.joining())));
-    }
-
-    private static String sequence(int character) {
-        int named = "\n\r\t".indexOf(character);
-        return named >= 0 ? "\\" + "nrt".charAt(named) : "\\u%04x".formatted(character);
-    }
-
     private static final class Message extends MessageConverter {
 
         @Override
@@ -57,8 +40,8 @@ public final class PrintableLog {
             String text = String.valueOf(super.convert(event));
             List<Marker> markers = event.getMarkerList();
             return markers != null && markers.contains(MULTILINE)
-                    ? text.lines().map(PrintableLog::escape).collect(Collectors.joining(System.lineSeparator()))
-                    : escape(text);
+                    ? text.lines().map(PrintableText::escape).collect(Collectors.joining(System.lineSeparator()))
+                    : PrintableText.escape(text);
         }
     }
 
@@ -74,7 +57,7 @@ public final class PrintableLog {
 
         @Override
         public String getMessage() {
-            return escape(String.valueOf(failure.getMessage()));
+            return PrintableText.escape(String.valueOf(failure.getMessage()));
         }
 
         @Override

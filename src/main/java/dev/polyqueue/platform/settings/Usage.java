@@ -30,11 +30,11 @@ public final class Usage {
             Commands, each with its own --help:
               validate <file>...  Check queue files, templates and keys, without a database
               plan, apply <file>  Show or make a file's changes on a running server
-              backup <file>       Save all queues and messages, even while the server runs
-              restore <file>      Load a backup into an empty database or data directory
+              queues, find, dead-letters, tasks                       Look into that server
+              redrive, replay, pause, resume, export, import, delete  Act on its queues
+              backup, restore     Save all queues and messages, or load them from a backup
               lease               Reserve a test server and print its URL until stdin closes
-              status, stop        List the kept test servers, or stop and delete them
-              prepare             Fill the cache that speeds up their start, for CI to save
+              status, stop, prepare  List or delete the kept test servers, or fill a cache
 
             """ + ALL_SETTINGS + "\n";
 

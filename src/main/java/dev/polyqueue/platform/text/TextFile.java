@@ -18,6 +18,11 @@ public final class TextFile {
         return decode(Files.readAllBytes(file));
     }
 
+    /** Like {@link #read}, for a file of any size. Invalid bytes cause a {@code CharacterCodingException}. */
+    public static Reader open(Path file) throws IOException {
+        return new YamlUnicodeReader(Files.newInputStream(file));
+    }
+
     /**
      * Decodes UTF-8, or the Unicode encoding that a byte order mark names. The mark is not part of the text.
      *

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.yaml;
 
-import dev.polyqueue.platform.log.PrintableLog;
+import dev.polyqueue.platform.log.PrintableText;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +126,7 @@ public final class Problems {
     public void throwIfAny(String setting, String files) {
         if (!found.isEmpty()) {
             String number = found.size() > MAX_LISTED ? "more than " + MAX_LISTED : Integer.toString(found.size());
-            String list = lines().stream().map(PrintableLog::escape).collect(Collectors.joining("\n"));
+            String list = lines().stream().map(PrintableText::escape).collect(Collectors.joining("\n"));
             String errors = number + (found.size() == 1 ? " error in " : " errors in ");
             throw new InvalidSettingException(setting + ": " + errors + files + ":\n" + list);
         }
