@@ -1,4 +1,4 @@
-// Runs in a page, for PageRequests. Records its writes, and fails or holds the requests that a test chooses.
+// Runs in a page, for PageRequests. Records its writes, and fails, loses or holds the requests that a test chooses.
 Error.stackTraceLimit = 50;
 const send = window.fetch;
 const requests = (window.requests = { writes: [], pending: 0, failing: null, whileWriting: null });
@@ -19,8 +19,14 @@ window.fetch = async (address, options = {}) => {
     pressAgain && (await new Promise((resolve) => setTimeout(() => resolve(pressAgain()))));
     const response = await send(address, options);
     await response.clone().arrayBuffer();
+    if (method === 'GET' ? requests.isCut : requests.losing) {
+      requests.isCut ||= requests.losing.cutsReads;
+      requests.losing = null;
+      throw new TypeError('Failed to fetch');
+    }
     if (pressAgain) {
       requests.status = response.status;
+      requests.isReplayed = response.headers.has('Idempotent-Replayed');
       requests.pending++;
       setTimeout(() => {
         pressAgain();

@@ -1,3 +1,4 @@
+import { NO_ANSWER, pause } from './query.js';
 import { logIn, sessionHeaders } from './session.js';
 
 /** The base URL of `openapi/console.yaml`. Built from the origin, because `fetch` refuses URLs with a password. */
@@ -5,6 +6,22 @@ const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
 /** Longer than the 30 seconds after which the server gives up. */
 const READ_TIMEOUT = 40_000;
 const WRITE_TIMEOUT = 300_000;
+const RETRY_AFTER = 1000;
+/** The refusals that come before the server looks for an earlier attempt. */
+const TURNED_AWAY = [401, 403, 429];
+/** Well within the day for which the server keeps a key. */
+const KEY_LIFETIME = 12 * 3_600_000;
+
+export const NO_OUTCOME = `${NO_ANSWER}, so it may or may not have made this change.`;
+
+/**
+ * A write, and the key under which the server makes it only once.
+ *
+ * @typedef {{ identity: string, key: string, sentAt: number, isInDoubt: boolean }} Write
+ */
+
+/** @type {Set<Write>} the unanswered writes that a running `Change` is retrying. An equal request gets their key */
+export const retried = new Set();
 
 /**
  * The enabled features and the logged-in user, if any. Loaded before the first render.
@@ -36,16 +53,54 @@ export async function exchange(address, { method = 'GET', ...options } = {}) {
   const isRead = method === 'GET';
   const signal = AbortSignal.timeout(isRead ? READ_TIMEOUT : WRITE_TIMEOUT);
   const { ok, status, answer } = await fetchOurs(address, { ...options, method, signal }).catch((cause) => {
-    const doubt = isRead ? '' : ', so it may or may not have made this change. Check before you try again.';
-    throw Object.assign(new Error(`The server is not responding${doubt}`, { cause }), { status: undefined });
+    throw Object.assign(new Error(isRead ? NO_ANSWER : NO_OUTCOME, { cause }), { status: undefined });
   });
   if (status === 401) {
     logIn();
   }
   if (!ok) {
-    throw Object.assign(new Error(answer.detail), { status });
+    throw Object.assign(new Error(answer.detail), { status, code: answer.code });
   }
   return answer;
+}
+
+/**
+ * Sends a change with a key. A failure that leaves the outcome open carries the `write`, for a retry.
+ *
+ * @param {string} address
+ * @param {{ method: string, body?: string, headers: Record<string, string> }} options
+ */
+async function sendOnce(address, options) {
+  const identity = `${options.method} ${address} ${options.body}`;
+  const write = [...retried].find((each) => each.identity === identity) ?? {
+    identity,
+    key: crypto.getRandomValues(new Uint32Array(4)).join('-'), // randomUUID needs HTTPS
+    sentAt: Date.now(),
+    isInDoubt: false,
+  };
+  const patience = performance.now() + WRITE_TIMEOUT;
+  const wasInDoubt = write.isInDoubt;
+  write.isInDoubt = false;
+  retried.delete(write);
+  if (Date.now() - write.sentAt > KEY_LIFETIME) {
+    const text = 'It is too late to find out whether this change was made. Check before you make it again.';
+    throw Object.assign(new Error(text), { code: 'OutcomeUnknown' });
+  }
+  for (;;) {
+    try {
+      return await exchange(address, { ...options, headers: { ...options.headers, 'Idempotency-Key': write.key } });
+    } catch (failure) {
+      const { code, status } = failure;
+      if (code === 'KeyNotStored') {
+        return exchange(address, options); // the disk is full, and this may free it
+      }
+      if (code !== 'InProgress' || performance.now() > patience) {
+        write.isInDoubt = code === 'InProgress' || !(status < 500) || (wasInDoubt && TURNED_AWAY.includes(status));
+        throw Object.assign(failure, { write });
+      }
+      await pause(RETRY_AFTER);
+    }
+  }
 }
 
 /** The address of a request. Undefined parameters are left out, but an empty value is a value. */
@@ -59,16 +114,17 @@ function url(path, parameters) {
  * @template {string} Path
  * @param {Method} method
  * @param {Path} path below `/_polyqueue`
- * @param {object} [body] sent as JSON, unless it is a Blob
+ * @param {object | string} [body] sent as JSON. A string has one JSON value on each line
  * @returns {Promise<ResponseTo<Method, Path>>}
- * @throws {Error} with the server's message, and its `status` if it has responded
+ * @throws {Error} with the server's message, and its `status` and `code` if it has responded
  */
 export async function request(method, path, parameters = {}, body = undefined) {
   const content =
-    body instanceof Blob
-      ? { body }
+    typeof body === 'string'
+      ? { headers: { 'Content-Type': 'application/x-ndjson' }, body }
       : body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  return exchange(url(path, parameters), { method, ...content, headers: { ...content?.headers, ...sessionHeaders() } });
+  const options = { method, ...content, headers: { ...content?.headers, ...sessionHeaders() } };
+  return (method === 'GET' ? exchange : sendOnce)(url(path, parameters), options);
 }
 
 /**
@@ -94,7 +150,7 @@ export class QueueApi {
    * @param {Method} method
    * @param {Path} path below that of the queue
    * @param {object} [parameters]
-   * @param {object} [body]
+   * @param {object | string} [body]
    */
   request(method, path, parameters, body) {
     return request(method, /** @type {const} */ (`${this.path}${path}`), { ...this.parameters, ...parameters }, body);

@@ -1,9 +1,11 @@
 /** The console's one way to change. `Form` and `ask` use it, and `Action` is the button for everything else. */
 
 import { Component } from './preact.module.js';
+import { NO_OUTCOME, retried } from './api.js';
 import { dismissButton, tags } from './elements.js';
-import { also, isOutOfDate, notices, pause, refreshAll } from './query.js';
+import { also, NO_ANSWER, notices, outage, pause, refreshAll } from './query.js';
 
+/** @import { Write } from './api.js' */
 /** @import { ComponentChildren } from './preact.module.js' */
 
 const { button, div, p, span } = tags;
@@ -40,14 +42,16 @@ addEventListener(
 addEventListener('keydown', (event) => isHeldEnter(event) && ignore(event), true);
 addEventListener('beforeunload', (event) => running.size > 0 && event.preventDefault());
 
+/** @returns {Write | undefined} */
+const writeOf = (failure) => failure && (failure.write ?? writeOf(failure.cause));
+
 /**
  * Something that a component changes on the server. Create it in a field. It runs once however often it is triggered,
  * and then refreshes the page. If the component goes away, it continues, and the top of the page reports on it.
+ * After a lost answer, the next run repeats the same request under the same key, so it still happens once.
  */
 export class Change {
   name = '';
-  /** @type {string | undefined} */
-  failure;
   /** Whether a press would be ignored. */
   isBusy = false;
   /** Says that the user has edited the form, so the next press is a new one. */
@@ -55,24 +59,51 @@ export class Change {
   #component;
   #status;
   #isUnseen;
+  #isGone = false;
+  #isUnfinished;
+  /** @type {string | undefined} */
+  #reason;
+  /** @type {Write | undefined} */
+  #write;
 
   /**
    * @param {Component<any, any>} component
-   * @param {{ showsFailure?: boolean, status?: () => ComponentChildren }} [options] whether the component shows
-   *   `failure` itself, and the progress and result to show after it has gone away
+   * @param {{ showsFailure?: boolean, status?: () => ComponentChildren, isUnfinished?: () => boolean }} [options]
+   *   whether the component shows `failure` itself, the progress and result to show after it has gone away, and whether
+   *   that status offers to continue
    */
-  constructor(component, { showsFailure = true, status } = {}) {
+  constructor(component, { showsFailure = true, status, isUnfinished } = {}) {
     this.#component = component;
     this.#status = status;
+    this.#isUnfinished = isUnfinished;
     this.#isUnseen = !showsFailure;
     also(component, 'componentWillUnmount', () => {
       this.#isUnseen = true;
-      this.isRunning && this.announce(true);
+      this.#isGone = true;
+      (this.isRunning || isUnfinished?.()) && this.announce(true);
     });
   }
 
   get isRunning() {
     return running.has(this);
+  }
+
+  /** Whether the last write may have been made, which only an equal request can find out. */
+  get isInDoubt() {
+    return Boolean(this.#write?.isInDoubt);
+  }
+
+  get failure() {
+    const isKept = this.isInDoubt && (!this.#isGone || this.#isUnfinished?.());
+    const advice = isKept ? 'Try again here: it will happen only once.' : 'Check before you try again.';
+    return this.#reason?.endsWith(NO_OUTCOME) ? `${this.#reason} ${advice}` : this.#reason;
+  }
+
+  /** Forgets the last run, because the user has turned to something else. */
+  reset() {
+    this.#reason = undefined;
+    this.#write = undefined;
+    this.announce(false);
   }
 
   /**
@@ -87,14 +118,11 @@ export class Change {
     const edit = new Promise((resolve) => (this.edited = () => resolve(undefined)));
     const rest = pause(DOUBLE_PRESS);
     ignoreSecondClick();
-    Object.assign(this, { name, isBusy: true, failure: undefined });
+    Object.assign(this, { name, isBusy: true });
+    this.#reason = undefined;
     running.add(this);
-    this.announce(false);
-    try {
-      await work();
-    } catch (failure) {
-      this.failure = failure.message;
-    }
+    this.announce(this.#isGone);
+    await this.#attempt(work);
     running.delete(this);
     this.announce(this.#isUnseen && Boolean(this.failure || this.#status));
     // The pause lets the work's navigation happen first. A failure may have had an effect too
@@ -102,6 +130,19 @@ export class Change {
     await Promise.race([edit, Promise.all([rest, this.failure ?? refreshed.then(done)])]);
     this.isBusy = false;
     this.update();
+  }
+
+  async #attempt(work) {
+    const earlier = this.#write;
+    this.isInDoubt && retried.add(earlier);
+    try {
+      await work();
+      this.#write = undefined;
+    } catch (failure) {
+      this.#reason = failure.message;
+      this.#write = writeOf(failure) ?? earlier;
+    }
+    retried.delete(earlier);
   }
 
   /** Shows the progress, wherever that is. */
@@ -116,14 +157,15 @@ export class Change {
   }
 
   notice() {
+    const verdict = this.#reason?.endsWith(NO_OUTCOME) ? 'was not confirmed' : 'failed';
     return div(
       { key: this, class: 'notice', role: this.failure ? 'alert' : 'status' },
       this.#status?.() ??
         span(
           { class: this.failure && 'alarm' },
-          this.failure ? `“${this.name}” failed. ${this.failure}` : `“${this.name}” is still running…`,
+          this.failure ? `“${this.name}” ${verdict}. ${this.failure}` : `“${this.name}” is still running…`,
         ),
-      !this.isRunning && dismissButton(() => this.announce(false)),
+      !this.isRunning && dismissButton(() => this.reset()),
     );
   }
 }
@@ -156,13 +198,11 @@ export class PageNotices extends Component {
   }
 
   render() {
+    const reason = outage();
+    const lead = reason === NO_ANSWER ? `${reason}, so this` : `${reason}. For now, this`;
     return div(
       { class: 'page-notices' },
-      isOutOfDate() &&
-        p(
-          { class: 'lost', role: 'status' },
-          'The server is not responding, so this page may be out of date. Retrying…',
-        ),
+      reason && p({ class: 'lost', role: 'status' }, `${lead} page may be out of date. Retrying…`),
       [...announced].map((change) => change.notice()),
     );
   }

@@ -89,6 +89,10 @@ class ComposeForm extends Component {
   /** A receive changes the key, and the server then refuses to replace the original. */
   originalKey = this.props.original?.key;
   first = createRef();
+  /** Kept, because the original loses them when it is deleted. */
+  systemAttributes = this.props.original?.systemAttributes;
+  /** Whether the original may be gone because it was replaced. A retry must then be the same request. */
+  mayBeReplaced = false;
 
   componentDidMount() {
     this.first.current.focus();
@@ -115,7 +119,7 @@ class ComposeForm extends Component {
   }
 
   replaces() {
-    return this.state.replaces && isInQueue(this.props.original);
+    return this.state.replaces && (this.mayBeReplaced || isInQueue(this.props.original));
   }
 
   /** Without content-based deduplication, each message needs an ID of its own. So does one that is sent again. */
@@ -136,10 +140,21 @@ class ComposeForm extends Component {
     return {
       body: isEncoded ? encoded(body) : body,
       attributes: filledAttributes(attributes),
-      systemAttributes: this.props.original?.systemAttributes,
+      systemAttributes: this.systemAttributes,
       ...Object.fromEntries(fields),
     };
   }
+
+  submit = async () => {
+    const isReplacing = this.replaces();
+    try {
+      await this.send();
+      this.mayBeReplaced = false;
+    } catch (failure) {
+      this.mayBeReplaced = isReplacing && Boolean(failure.write?.isInDoubt);
+      throw failure;
+    }
+  };
 
   send = async () => {
     const { api, queue, group, original } = this.props;
@@ -173,7 +188,7 @@ class ComposeForm extends Component {
           kind: 'compose',
           action: 'Send',
           labels: MESSAGE_LABELS,
-          submit: this.send,
+          submit: this.submit,
           disabled: Boolean(original && sent),
           outcome: sent && this.confirmation(),
         },

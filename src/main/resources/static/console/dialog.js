@@ -84,10 +84,10 @@ class Question extends Component {
   }
 
   render() {
-    const { data, refusal, isLost } = this.found;
+    const { data, refusal, outage } = this.found;
     const { title, text, warning, details, name, action, isDangerous = name, run, close } = { ...this.props, ...data };
     const { typed } = this.state;
-    const problem = refusal?.message ?? (isLost && 'The server is not responding. Retrying…');
+    const problem = refusal?.message ?? (outage && `${outage}. Retrying…`);
     return h(
       Form,
       {

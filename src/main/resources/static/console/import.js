@@ -10,7 +10,7 @@ import { capitalized, groupWords } from './states.js';
 
 const { a, article, button, div, form, h2, header, input, label, li, p, progress, span, ul } = tags;
 
-/** The size limit of one import request. */
+/** The size limit of one import request. The server stores so many lines all or none. */
 const MAX_LINES = 500;
 const MAX_CHARACTERS = 2_000_000;
 const MAX_SHOWN = 100;
@@ -47,6 +47,8 @@ class FileImport {
   /** @type {Map<string, number>} */
   differences = new Map();
   isStopped = false;
+  /** How many of the next lines may or may not be stored, because the server failed while it stored them. */
+  unknown = 0;
 
   /** @param {File} file */
   constructor(file) {
@@ -79,7 +81,7 @@ class FileImport {
   }
 
   /**
-   * @param {(part: Blob) => Promise<Schemas['Imported']>} post
+   * @param {(part: string) => Promise<Schemas['Imported']>} post
    * @param {() => void} progressed
    */
   async send(post, progressed) {
@@ -88,23 +90,33 @@ class FileImport {
         return;
       }
       const text = lines.join('\n');
-      const result = text.trim() ? await post(new Blob([text], { type: 'application/x-ndjson' })) : undefined;
-      result && this.add(result);
-      this.done += result?.stoppedAt ? result.stoppedAt - 1 : lines.length;
-      if (result?.stoppedAt) {
-        throw new Error('The database is not responding.');
+      try {
+        text.trim() && this.add(await post(text));
+      } catch (cause) {
+        if (cause.code !== 'OutcomeUnknown') {
+          throw cause;
+        }
+        this.unknown = lines.length;
+        const range = `Lines ${count(this.done + 1)} to ${count(this.done + lines.length)}`;
+        throw new Error(`${range} may have been stored, all or none. Search the queue for one of them.`, { cause });
       }
+      this.done += lines.length;
       progressed();
     }
   }
 
+  /** Counts the lines with an unknown outcome as handled. */
+  skipUnknown() {
+    this.done += this.unknown;
+    this.unknown = 0;
+  }
+
   /** @param {Schemas['Imported']} result */
-  add({ sent, refusals, leftOut, differences, stoppedAt = Infinity }) {
-    const handled = refusals.filter(({ line }) => line < stoppedAt);
+  add({ sent, refusals, leftOut, differences }) {
     this.sent += sent;
-    this.refused += handled.length;
+    this.refused += refusals.length;
     this.refusals.push(
-      ...handled.slice(0, MAX_SHOWN - this.refusals.length).map((each) => ({ ...each, line: this.done + each.line })),
+      ...refusals.slice(0, MAX_SHOWN - this.refusals.length).map((each) => ({ ...each, line: this.done + each.line })),
     );
     leftOut.forEach((field) => this.leftOut.add(field));
     differences.forEach((each) =>
@@ -123,9 +135,13 @@ class FileImport {
 export class ImportPanel extends Component {
   /** @type {ImportState} */
   state = { isDirected: this.props.queue.consumerGroupCount > 1, messageGroup: '', convertBodies: true };
-  change = new Change(this, { status: () => div(this.status(), this.failure()) });
+  change = new Change(this, {
+    status: () => div(this.status(), this.failure(), this.choices()),
+    isUnfinished: () => this.isUnfinished(),
+  });
   /** @type {FileImport | undefined} */
   job;
+  options = {};
 
   componentDidMount() {
     focusPanel();
@@ -133,22 +149,30 @@ export class ImportPanel extends Component {
 
   choose = ({ target: { files } }) => {
     this.job = files[0] && new FileImport(files[0]);
-    this.change.failure = undefined;
-    this.change.update();
+    this.change.reset();
   };
+
+  isUnfinished() {
+    const { job, change } = this;
+    return Boolean(job) && !job.isComplete && (job.done > 0 || job.unknown > 0 || change.isInDoubt);
+  }
 
   start = (event) => {
     event.preventDefault();
     const { job, change } = this;
     const { api, queue, group } = this.props;
     const { isDirected, messageGroup, convertBodies } = this.state;
-    const options = {
-      group: isDirected ? group.name : undefined,
-      messageGroup: messageGroup || undefined,
-      convertBodies,
-    };
+    if (!change.isInDoubt) {
+      // Otherwise the request must stay the same, even if the page has turned to another group
+      this.options = {
+        group: isDirected ? group.name : undefined,
+        messageGroup: messageGroup || undefined,
+        convertBodies,
+      };
+    }
+    const { options } = this;
     const work = async () => {
-      job.isStopped = false;
+      Object.assign(job, { isStopped: false, unknown: 0 });
       await job.check(queue.fifo && !messageGroup ? groupWords(queue.api).one : undefined);
       await job.send(
         (part) => api.request('POST', '/import', options, part),
@@ -166,7 +190,7 @@ export class ImportPanel extends Component {
     } = this.props;
     const { isDirected, messageGroup, convertBodies } = this.state;
     const { job, change } = this;
-    const disabled = change.isRunning;
+    const disabled = change.isRunning || change.isInDoubt;
     return article(
       { class: 'message', tabindex: -1, 'aria-label': 'Import messages' },
       header(h2('Import messages'), closeLink(address({ queue, filters }))),
@@ -175,7 +199,12 @@ export class ImportPanel extends Component {
         { class: 'compose', onSubmit: this.start, onInput: () => change.edited() },
         label(
           'File with one JSON message per line, such as an export from any queue',
-          input({ type: 'file', accept: '.ndjson,.jsonl,.json,.txt', disabled, onChange: this.choose }),
+          input({
+            type: 'file',
+            accept: '.ndjson,.jsonl,.json,.txt',
+            disabled: change.isRunning,
+            onChange: this.choose,
+          }),
         ),
         queue.fifo &&
           label(
@@ -199,13 +228,37 @@ export class ImportPanel extends Component {
           queue.api === 'MNS' ? 'Encode bodies from other APIs in Base64' : 'Decode the Base64 bodies of an MNS export',
         ),
         recipients(queue, group, isDirected, disabled ? undefined : (value) => this.setState({ isDirected: value })),
-        p(
-          { class: 'actions' },
-          button({ type: 'submit', class: 'main', disabled: change.isBusy || !job || job.isComplete }, 'Import'),
-        ),
+        (job?.unknown > 0 && this.choices()) ||
+          p(
+            { class: 'actions' },
+            button({ type: 'submit', class: 'main', disabled: change.isBusy || !job || job.isComplete }, 'Import'),
+          ),
         div({ role: 'status' }, this.status()),
         this.failure(),
       ),
+    );
+  }
+
+  skip = (event) => {
+    this.job.skipUnknown();
+    this.job.isComplete ? this.change.reset() : this.start(event);
+  };
+
+  /** The ways to go on with an interrupted import. */
+  choices() {
+    const { job, change } = this;
+    const disabled = change.isBusy;
+    return (
+      this.isUnfinished() &&
+      !change.isRunning &&
+      p(
+        { class: 'actions' },
+        button(
+          { type: 'button', class: 'main', disabled, onClick: this.start },
+          job.unknown > 0 ? 'Send them again' : 'Continue',
+        ),
+        job.unknown > 0 && button({ type: 'button', disabled, onClick: this.skip }, 'Skip them'),
+      )
     );
   }
 
@@ -218,7 +271,7 @@ export class ImportPanel extends Component {
   status() {
     const { job } = this;
     const { isRunning } = this.change;
-    if (!job || (!isRunning && job.done === 0)) {
+    if (!job || (!isRunning && job.done === 0 && !this.isUnfinished())) {
       return undefined;
     }
     const { file, done, total, sent, refused, refusals, leftOut, differences } = job;

@@ -7,10 +7,15 @@ import { tags } from './elements.js';
 const { button, p } = tags;
 
 const INTERVAL = 2000;
+/** The pause doubles with each failure, up to this. After a slow read, it can reach the second limit. */
+const MAX_BACKOFF = 16_000;
+const MAX_RETRY_PAUSE = 60_000;
 /** A read that takes this long counts as a lost connection, but may still succeed. */
 const OVERDUE = 10_000;
 /** The most items that the server returns at once. */
 const MAX_PAGE = 500;
+
+export const NO_ANSWER = 'The server is not responding';
 
 /** The options of a query that is repeated only after a change. */
 export const ONCE = { every: () => Infinity };
@@ -23,7 +28,11 @@ const mounted = new Set();
 /** Fires `change` when the page's notices may have changed. */
 export const notices = new EventTarget();
 
-export const isOutOfDate = () => [...mounted].some((query) => query.isLost);
+/** Why the page is out of date, if it is. The server's own reason says most. */
+export function outage() {
+  const reasons = [...mounted].map((query) => query.outage).filter(Boolean);
+  return reasons.find((reason) => reason !== NO_ANSWER) ?? reasons[0];
+}
 
 /** Loads everything on the page again. */
 export const refreshAll = () => Promise.all([...mounted].map((query) => query.refresh()));
@@ -63,7 +72,8 @@ export function also(component, method, run) {
 export class Query {
   /** @type {(Error & { status?: number }) | undefined} why the server refused the last read, which leaves no data */
   refusal;
-  isLost = false;
+  /** @type {string | undefined} why reads are failing, without a final period */
+  outage;
   isDue = false;
   /** Whether a read other than a poll is running. */
   isLoading = true;
@@ -77,6 +87,9 @@ export class Query {
   #timer;
   /** When the data was read, if the next poll is far off. */
   #asOf;
+  #failures = 0;
+  /** Cuts short the pause before a retry. */
+  #retryNow;
 
   /**
    * @param {Component<any, any>} component
@@ -92,8 +105,12 @@ export class Query {
     also(component, 'componentWillUnmount', () => {
       mounted.delete(this);
       this.#cancel();
-      this.#setLost(false);
+      this.#setOutage(undefined);
     });
+  }
+
+  get isLost() {
+    return Boolean(this.outage);
   }
 
   get data() {
@@ -109,12 +126,12 @@ export class Query {
       const isNews = !isPoll || data !== this.data || refusal !== this.refusal;
       this.#answer = { key, data };
       this.refusal = refusal;
-      this.#setLost(false);
+      this.#setOutage(undefined);
       isNews && this.#component.forceUpdate();
     };
     const step = (partial) => {
       if (run === this.#run) {
-        this.#after(OVERDUE, () => this.#setLost(true));
+        this.#after(OVERDUE, () => this.#setOutage(this.outage ?? NO_ANSWER));
         partial && !isPoll && show(partial);
       }
       return run === this.#run;
@@ -133,14 +150,21 @@ export class Query {
     if (run !== this.#run) {
       return;
     }
+    const duration = performance.now() - start;
+    const rest = (this.#options.cost ?? 0) * duration;
     if (failure && !(failure.status < 500 && failure.status !== 429)) {
       'status' in failure || reportError(failure); // our own mistake
-      this.#setLost(true);
+      this.#setOutage(failure.status ? failure.message.replace(/\.$/, '') : NO_ANSWER);
       this.#component.forceUpdate();
-      this.#poll(INTERVAL, isPoll);
+      const backoff = Math.min(MAX_BACKOFF, INTERVAL * 2 ** this.#failures++);
+      this.#poll(Math.min(MAX_RETRY_PAUSE, Math.max(backoff, duration, rest)), isPoll);
+      this.#retryNow = () => this.#poll(0, isPoll);
       return;
     }
-    const rest = (this.#options.cost ?? 0) * (performance.now() - start);
+    if (this.#failures > 0) {
+      this.#failures = 0;
+      mounted.forEach((other) => other.#retryNow?.()); // the outage seems to be over
+    }
     this.#asOf = rest > OVERDUE ? new Date() : undefined;
     this.isLoading = false;
     show(data, failure);
@@ -152,7 +176,7 @@ export class Query {
     this.#cancel();
     this.#asOf = new Date();
     this.isLoading = false;
-    this.#setLost(false);
+    this.#setOutage(undefined);
     this.#component.forceUpdate();
   }
 
@@ -175,6 +199,7 @@ export class Query {
 
   #cancel() {
     this.#run = undefined;
+    this.#retryNow = undefined;
     this.isDue = false;
     clearTimeout(this.#timer);
   }
@@ -188,9 +213,9 @@ export class Query {
     this.#timer = Number.isFinite(delay) && setTimeout(run, delay);
   }
 
-  #setLost(isLost) {
-    if (this.isLost !== isLost) {
-      this.isLost = isLost;
+  #setOutage(reason) {
+    if (this.outage !== reason) {
+      this.outage = reason;
       notices.dispatchEvent(new Event('change'));
     }
   }

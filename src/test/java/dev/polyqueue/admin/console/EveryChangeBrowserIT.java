@@ -28,7 +28,7 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 
 /**
- * Walks every form and action with a failed request, and then with a double press. The last step fails if a line of the
+ * Walks every form and action with a lost answer, and then with a double press. The last step fails if a line of the
  * console writes to the server and no walk has run it, so a new form needs a walk here.
  */
 @Slow
@@ -41,6 +41,11 @@ class EveryChangeBrowserIT {
     /** Enough for a task that handles one message per second to outlast a test. */
     private static final int MANY = 500;
 
+    private static final String LOST = "may or may not have made this change";
+    /** The buttons that go away once the page shows their effect. */
+    private static final Set<String> VANISHING =
+            Set.of("Resume", "Stop", "Freeze", "Back to real time", "Confirm", "Remove");
+
     @AutoClose
     private final ConsolePages pages = new ConsolePages(TestServer.shared());
 
@@ -49,7 +54,7 @@ class EveryChangeBrowserIT {
     private PageRequests requests = new PageRequests(pages);
 
     @TestFactory
-    Stream<DynamicTest> aFailureIsShownAndADoublePressHasOneEffect(@TempDir Path folder) {
+    Stream<DynamicTest> aLostAnswerAndADoublePressHaveOneEffect(@TempDir Path folder) {
         DynamicTest last = dynamicTest("every write has been walked", this::assertComplete);
         return Stream.of(queues(), messages(folder), tasks(), consumerGroups(), topics(), testTools(), List.of(last))
                 .flatMap(List::stream);
@@ -170,8 +175,10 @@ class EveryChangeBrowserIT {
     private List<DynamicTest> topics() {
         return List.of(
                 walk("create a topic", "Create", () -> {
+                    // The form for the first topic goes away once that is listed
+                    Sns.on(TestServer.shared(), client.account).topic("older", Map.of());
                     open("topics?account=" + client.account);
-                    pages.seeText("No topics yet");
+                    pages.see(By.linkText("older"));
                     pages.fill("Topic name", "news");
                 }),
                 walk("publish", "Publish", () -> {
@@ -232,20 +239,20 @@ class EveryChangeBrowserIT {
             WebElement first = enabled(button);
             int before = requests.writes().size();
 
-            requests.fail("^(?!GET)");
+            requests.loseNextAnswer(VANISHING.contains(button));
             first.click();
-            pages.see(By.xpath("//*[@role='alert'][contains(., '%s')]".formatted(PageRequests.FAILURE)));
+            pages.see(By.xpath("//*[@role='alert'][contains(., '%s')]".formatted(LOST)));
             WebElement second = enabled(button);
-            assertThat(requests.writes()).as("after a failure").hasSize(before + 1);
+            assertThat(requests.writes()).as("after a lost answer").hasSize(before + 1);
 
-            requests.recover();
             requests.pressAgainDuringNextWrite(second);
             new Actions(pages.browser.driver()).doubleClick(second).perform();
             pages.browser.await().until(driver -> requests.writes().size() > before + 1);
-            pages.seeNoText(PageRequests.FAILURE);
+            pages.seeNoText(LOST);
 
             assertThat(requests.writes()).as("after a double press").hasSize(before + 2);
             assertThat(requests.status()).startsWith("2");
+            assertThat(requests.wasReplayed()).as("the retry changed nothing").isTrue();
             assertThat(pages.browser.complaints()).noneMatch(complaint -> complaint.contains("Uncaught"));
             walked.addAll(requests.callers());
             pages.browser.leave();

@@ -7,19 +7,27 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,6 +74,75 @@ class LostConnectionBrowserIT {
             handler = this::forward;
             pages.seeNoText(LOST);
         }
+    }
+
+    @Test
+    void anOutageShowsTheServersReasonAndIsRetriedLessAndLessOften() {
+        List<Long> reads = new CopyOnWriteArrayList<>();
+        HttpHandler outage = answer(503, "application/problem+json", """
+                {"status": 503, "code": "Unavailable", "detail": "The database cannot be reached"}""");
+        intercept("/_polyqueue/server", exchange -> {
+            reads.add(System.nanoTime());
+            outage.handle(exchange);
+        });
+        open("server");
+
+        pages.seeText("The database cannot be reached. For now, this page may be out of date");
+        await().until(() -> reads.size() > 1);
+        intercept("/_polyqueue/server", exchange -> {
+            reads.add(System.nanoTime());
+            forward(exchange);
+        });
+        pages.seeNoText("may be out of date");
+        assertThat(Duration.ofNanos(reads.get(2) - reads.get(1))).isGreaterThan(Duration.ofSeconds(3));
+    }
+
+    @Test
+    void anImportContinuesAfterALostAnswerEvenIfItsPanelIsClosed(@TempDir Path folder) throws IOException {
+        ConsoleClient client = new ConsoleClient(server);
+        loseSecondPart(client, folder);
+
+        pages.see(By.linkText("Send a single message instead")).click();
+        assertThat(pages.browser.complaints()).allMatch(complaint -> complaint.contains("502"));
+        pages.picture("interrupted-import");
+        pages.press("Continue");
+
+        pages.seeText("Imported 1,100 messages");
+        assertThat(exportedLines(client)).isEqualTo(1_100);
+    }
+
+    @Test
+    void anImportAsksAboutLinesWhoseOutcomeIsUnknown(@TempDir Path folder) throws IOException {
+        ConsoleClient client = new ConsoleClient(server);
+        loseSecondPart(client, folder);
+        server.database().jdbc().update("UPDATE idempotency_key SET status = NULL WHERE account = ?", client.account);
+
+        pages.press("Import");
+        pages.seeText("Lines 501 to 1,000 may have been stored");
+        pages.press("Skip them");
+
+        pages.seeText("Imported 600 messages");
+        assertThat(exportedLines(client)).isEqualTo(1_100);
+    }
+
+    /** Imports 1,100 lines. The server stores the second 500, but the proxy answers for them with an error. */
+    private void loseSecondPart(ConsoleClient client, Path folder) throws IOException {
+        client.createQueue("orders");
+        Path file = Files.writeString(folder.resolve("orders.ndjson"), "{\"body\": \"same\"}\n".repeat(1_100));
+        AtomicInteger parts = new AtomicInteger();
+        intercept(QUEUES + "/orders/import", exchange -> {
+            HttpHandler upstream = askServer(exchange);
+            (parts.incrementAndGet() == 2 ? answer(502, "text/html", "<h1>Bad Gateway</h1>") : upstream)
+                    .handle(exchange);
+        });
+        open(client.pathOf("orders") + "/import");
+        pages.see(By.cssSelector("input[type=file]")).sendKeys(file.toString());
+        pages.press("Import");
+        pages.seeText("Try again here: it will happen only once");
+    }
+
+    private static long exportedLines(ConsoleClient client) {
+        return client.change("GET", "/orders/export", "").body().lines().count();
     }
 
     @Test
@@ -239,15 +316,23 @@ class LostConnectionBrowserIT {
     }
 
     private void forward(HttpExchange exchange) throws IOException {
-        HttpURLConnection upstream = (HttpURLConnection)
-                URI.create(server.url() + exchange.getRequestURI()).toURL().openConnection();
-        upstream.setRequestProperty("Accept", "*/*");
-        upstream.setReadTimeout(60_000);
-        int status = upstream.getResponseCode();
-        try (var body = status < 400 ? upstream.getInputStream() : upstream.getErrorStream()) {
-            answer(status, upstream.getContentType(), new String(body.readAllBytes(), UTF_8))
-                    .handle(exchange);
+        askServer(exchange).handle(exchange);
+    }
+
+    /** Returns what passes the server's answer on. */
+    private HttpHandler askServer(HttpExchange exchange) throws IOException {
+        HttpRequest.Builder request = Http.request(server.url() + exchange.getRequestURI())
+                .method(
+                        exchange.getRequestMethod(),
+                        BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
+        for (String name : List.of("Content-Type", "Idempotency-Key")) {
+            exchange.getRequestHeaders().getOrDefault(name, List.of()).forEach(value -> request.header(name, value));
         }
+        HttpResponse<String> response = Http.send(request);
+        return answer(
+                response.statusCode(),
+                response.headers().firstValue("Content-Type").orElse("text/plain"),
+                response.body());
     }
 
     private static HttpHandler answer(int status, String type, String body) {

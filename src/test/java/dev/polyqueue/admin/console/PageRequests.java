@@ -34,6 +34,20 @@ final class PageRequests {
         run("requests.failing = null");
     }
 
+    /**
+     * Lets the server make the next write, and drops its answer.
+     *
+     * @param cutsReads whether reads fail from then on, so that the page does not show the write's effect
+     */
+    void loseNextAnswer(boolean cutsReads) {
+        run("requests.losing = { cutsReads: arguments[0] }", cutsReads);
+    }
+
+    /** Whether the write that was pressed again got the stored answer to an earlier one. */
+    boolean wasReplayed() {
+        return Boolean.TRUE.equals(run("return requests.isReplayed"));
+    }
+
     /** Triggers a control again while the next write is on its way, and once more just after its response. */
     void pressAgainDuringNextWrite(WebElement control) {
         run("""
