@@ -1412,6 +1412,13 @@ paths:
         schema:
           type: boolean
           default: false
+      - name: evenIfReceived
+        in: query
+        description: Whether to replace the original although it was received after its key was listed
+        required: false
+        schema:
+          type: boolean
+          default: false
       requestBody:
         content:
           application/json:
@@ -1447,7 +1454,7 @@ paths:
       tags:
       - Messages
       summary: "Deletes, releases, redrives or replays the selected messages"
-      description: "Messages that were received, moved or deleted since `listMessages` are skipped. Redriven messages return to the queue that they were dead-lettered from, as new messages."
+      description: "Messages that were received, moved or deleted since `listMessages` are skipped. A visibility change is no receive. Redriven messages return to the queue that they were dead-lettered from, as new messages. In a FIFO queue, a message in flight is released with all others of its message group, or not at all."
       operationId: changeMessages
       parameters:
       - name: queue
@@ -1520,13 +1527,145 @@ paths:
           $ref: "#/components/responses/InvalidRequest"
         "404":
           $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/selections:
+    post:
+      tags:
+      - Messages
+      summary: Records which messages match now
+      description: "Takes the filters of `listMessages`, and changes no message, so viewers may use it. Once its status is `selected`, pass its `id` to `createTask` or `exportMessages`, as often as you like. A selection lasts a day, and each queue keeps its newest 20."
+      operationId: createSelection
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - $ref: "#/components/parameters/Search"
+      - $ref: "#/components/parameters/State"
+      - $ref: "#/components/parameters/SentAfter"
+      - $ref: "#/components/parameters/SentBefore"
+      - $ref: "#/components/parameters/MessageGroup"
+      - $ref: "#/components/parameters/DeadLetterSource"
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelectionView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/selections/{selection}:
+    get:
+      tags:
+      - Messages
+      summary: Shows how many messages a selection has
+      operationId: showSelection
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: selection
+        in: path
+        description: The `id` from `createSelection`
+        required: true
+        schema:
+          type: string
+        example: id-of-a-selection
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelectionView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          description: "There is no such queue, or the selection has expired"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/tasks:
     post:
       tags:
       - Messages
       summary: "Deletes, releases, redrives or replays all matching messages"
       description: |-
-        Selects them like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
+        Selects those that match now, like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
 
         A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while its last replay is still in the queue. Messages that were removed in the console need `outcome=removed`.
       operationId: createTask
@@ -1575,9 +1714,9 @@ paths:
           type:
           - string
           - "null"
-      - name: asOf
+      - name: selection
         in: query
-        description: The `now` of the list that you looked at. Messages that arrived or were received later are left alone
+        description: "The `id` from `createSelection`, in place of filters"
         required: false
         schema:
           type:
@@ -1823,7 +1962,7 @@ paths:
       tags:
       - Messages
       summary: Downloads messages as a file
-      description: "Selects messages the same way as `listMessages`, and includes their bodies. They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to 10,000. A message that is received during the export is still included exactly once. If the database stops responding, the last line contains an `error` field."
+      description: "Selects messages the same way as `listMessages`, and includes their bodies. They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to 10,000. A message that is received during the export is still included exactly once. With `messages` or `selection`, those that were received since they were selected are skipped, as in other actions. If the database stops responding, the last line contains an `error` field."
       operationId: exportMessages
       parameters:
       - name: queue
@@ -1872,6 +2011,14 @@ paths:
       - name: messages
         in: query
         description: "The `key` of each message to download, separated by commas. Default: all matching messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: selection
+        in: query
+        description: "The `id` from `createSelection`, in place of filters"
         required: false
         schema:
           type:
@@ -3187,6 +3334,9 @@ components:
             type: string
           maxItems: 1000
           minItems: 1
+        evenIfReceived:
+          type: boolean
+          description: "Whether to include messages that were received after their keys were listed, although a consumer may be working on them. Default: false"
       required:
       - action
       - messages
@@ -3421,7 +3571,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, released, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
+          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
         withoutSource:
           type: integer
           format: int64
@@ -5175,6 +5325,23 @@ components:
       - received
       - secondsAgo
       - sent
+    SelectionView:
+      type: object
+      description: The messages that matched a search at one moment.
+      properties:
+        id:
+          type: string
+        status:
+          type: string
+          description: "`selecting`, `selected` or `failed`"
+        selected:
+          type: integer
+          format: int64
+          description: "The number of messages, which grows while they are being recorded"
+      required:
+      - id
+      - selected
+      - status
     SendResult:
       type: object
       description: The result of sending a valid message.
@@ -5552,7 +5719,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, released, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
+          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
         withoutSource:
           type: integer
           format: int64
@@ -5855,6 +6022,8 @@ x-operation-order:
 - showPastMessage
 - replaceMessage
 - changeMessages
+- createSelection
+- showSelection
 - createTask
 - startTask
 - showTask
@@ -5880,4 +6049,7 @@ x-operation-order:
 x-placeholders:
   id-of-a-plan:
   - operation: planQueueFiles
+    pointer: /id
+  id-of-a-selection:
+  - operation: createSelection
     pointer: /id

@@ -25,6 +25,8 @@ info:
 x-placeholders:
   id-of-a-plan:
     - {operation: planQueueFiles, pointer: /id}
+  id-of-a-selection:
+    - {operation: createSelection, pointer: /id}
 
 tags:
   - {name: Queues, description: The queues of all three APIs}
@@ -205,6 +207,25 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
+  createSelection:
+    parameters:
+      queue: {example: peeked}
+      search: {$ref: '#/components/parameters/Search'}
+      state: {$ref: '#/components/parameters/State'}
+      sentAfter: {$ref: '#/components/parameters/SentAfter'}
+      sentBefore: {$ref: '#/components/parameters/SentBefore'}
+      messageGroup: {$ref: '#/components/parameters/MessageGroup'}
+      source: {$ref: '#/components/parameters/DeadLetterSource'}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showSelection:
+    parameters: {queue: {example: peeked}, selection: {example: id-of-a-selection}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404':
+        description: There is no such queue, or the selection has expired
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   createTask:
     parameters:
       queue: {example: peeked}

@@ -93,6 +93,11 @@ record ConsoleOperations(Caller c) {
                             .require("\"done\":1");
                 },
                 () -> sqs.withDeadLetters(name -> {
+                    String selections = "/queues/" + name + "/selections";
+                    String selection = selections + "/"
+                            + time("createSelection", "POST", selections, "").value("id");
+                    awaitSelection(selection);
+                    get("showSelection", selection);
                     String tasks = "/queues/" + name + "/tasks";
                     String task = tasks + "/"
                             + time("createTask", "POST", tasks, "{'action':'delete','start':false}")

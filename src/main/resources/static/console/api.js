@@ -47,11 +47,11 @@ async function fetchOurs(address, options) {
  * Sends a request and returns its JSON or Blob. Read in a `Query`, and write in a `Change`.
  *
  * @param {string | URL} address
- * @param {RequestInit} [options]
+ * @param {RequestInit & { timeout?: number }} [options]
  */
-export async function exchange(address, { method = 'GET', ...options } = {}) {
+export async function exchange(address, { method = 'GET', timeout = undefined, ...options } = {}) {
   const isRead = method === 'GET';
-  const signal = AbortSignal.timeout(isRead ? READ_TIMEOUT : WRITE_TIMEOUT);
+  const signal = AbortSignal.timeout(timeout ?? (isRead ? READ_TIMEOUT : WRITE_TIMEOUT));
   const { ok, status, answer } = await fetchOurs(address, { ...options, method, signal }).catch((cause) => {
     throw Object.assign(new Error(isRead ? NO_ANSWER : NO_OUTCOME, { cause }), { status: undefined });
   });

@@ -5,8 +5,9 @@ import { Action } from './change.js';
 import { ask } from './dialog.js';
 import { dismissButton, tags } from './elements.js';
 import { count, messages, period } from './format.js';
+import { pause } from './query.js';
 import { ownerOf, redrivePath } from './recipients.js';
-import { stateNames } from './states.js';
+import { groupWords, stateNames } from './states.js';
 
 const { div, input, label, progress, span } = tags;
 
@@ -44,8 +45,12 @@ const ACTIONS = {
 };
 
 /** @param {Queue} queue */
-const meaning = (action, number, queue, isArchived) =>
-  ACTIONS[action].meaning(number === 1 ? 'it' : 'them', isArchived ? 0 : queue.archive.period);
+function meaning(action, number, queue, isArchived) {
+  return action === 'release' && queue.fifo
+    ? `All messages in flight in a ${groupWords(queue.api).one} are released together. Consumers can then receive` +
+        ' them in order, even if another consumer is still processing them.'
+    : ACTIONS[action].meaning(number === 1 ? 'it' : 'them', isArchived ? 0 : queue.archive.period);
+}
 
 export const actionName = (action) => ACTIONS[action].name;
 
@@ -70,6 +75,7 @@ export function outcome(action, { done, changed, withoutSource }, isArchived = f
 const MAX_PAGES = 8;
 /** The most messages that one request can name. */
 const MAX_KEYS = 500;
+const POLL_INTERVAL = 300;
 
 /**
  * Warns before a redrive of messages that their consumer has already finished, although too late.
@@ -118,32 +124,35 @@ async function redriveWarning({ api, queue, group }, criteria, keys) {
 }
 
 /**
- * Builds the question for changing messages as they are shown. Those that have changed since are left alone.
+ * Builds the question for changing messages. Those that were received since they were shown are skipped, unless the
+ * user has named them.
  *
  * @param {Place} place
  * @param {Message[]} chosen
  * @returns {import('./dialog.js').Asked}
  */
-export function question(place, action, chosen) {
+export function question(place, action, chosen, { isNamed = false } = {}) {
   const { api, queue, group, report } = place;
   const { name, isDangerous } = ACTIONS[action];
   const isArchived = chosen.some(({ archived }) => archived);
   const keys = (action === 'replay' ? chosen.toSorted(bySending) : chosen).map(({ key }) => key);
   const sources = [...new Set(chosen.map((each) => each.deadLetterSource).filter(Boolean))].join(' or ');
   const isRedrive = action === 'redrive';
+  const mayBeHeld = isNamed && !isArchived && action !== 'release';
+  const held = mayBeHeld ? `A consumer may be working on ${keys.length === 1 ? 'it' : 'them'}. ` : '';
   // Outside `run`, so that another attempt continues where the last one failed
   const result = { done: 0, changed: 0, withoutSource: 0 };
   let start = 0;
   return {
     title: `${name} ${messages(keys.length)}${isRedrive ? redrivePath(queue, group, sources || undefined) : ''}?`,
-    text: meaning(action, keys.length, queue, isArchived),
+    text: held + meaning(action, keys.length, queue, isArchived),
     warning: action === 'replay' ? disabledWarning(group) : undefined,
     action: name,
     isDangerous,
     lookUp: isRedrive ? async () => ({ warning: await redriveWarning(place, { group: group.name }, keys) }) : undefined,
     run: async () => {
       for (; start < keys.length; start += MAX_KEYS) {
-        const body = { action, messages: keys.slice(start, start + MAX_KEYS) };
+        const body = { action, messages: keys.slice(start, start + MAX_KEYS), evenIfReceived: isNamed };
         const part = await api.request('POST', '/actions', { group: group.name }, body);
         Object.keys(result).forEach((each) => (result[each] += part[each]));
       }
@@ -153,15 +162,58 @@ export function question(place, action, chosen) {
 }
 
 /**
+ * Has the server record which messages match now, and waits until it has them all.
+ *
+ * @param {Place} place
+ * @param criteria as the server names them
+ */
+export async function select({ api, group }, criteria) {
+  let selection = await api.request('POST', '/selections', { ...criteria, group: group.name });
+  for (let delay = 0; selection.status === 'selecting'; delay = POLL_INTERVAL) {
+    await pause(delay);
+    selection = await api.get(`/selections/${/** @type {'id'} */ (selection.id)}`);
+  }
+  if (selection.status !== 'selected') {
+    throw new Error('The server could not record the selection. Try again.');
+  }
+  return selection;
+}
+
+/**
+ * Says why a task will skip messages.
+ *
+ * @param {Queue} queue
+ * @param {boolean} wasSelected whether the user selected them earlier, so that they may have changed since
+ */
+function skipped(action, number, queue, criteria, wasSelected) {
+  const [they, are, have] = number === 1 ? ['it', 'is', 'has'] : ['they', 'are', 'have'];
+  const inFlight = stateNames(queue.api).inFlight.toLowerCase();
+  if (!wasSelected && action !== 'replay') {
+    const consumers = number === 1 ? 'its consumer' : 'their consumers';
+    return `${messages(number)} ${are} ${inFlight}, and ${are} left to ${consumers}.`;
+  }
+  const reasons = isArchive(criteria)
+    ? [
+        action === 'replay' && 'an earlier replay is still in the queue',
+        wasSelected && `${they} ${have} left the archive`,
+      ]
+    : [
+        action !== 'release' && criteria.state !== 'inFlight' && `${they} ${are} ${inFlight}`,
+        `${they} ${have} been received or deleted since you selected ${number === 1 ? 'it' : 'them'}`,
+      ];
+  return `${messages(number)} will be skipped, because ${reasons.filter(Boolean).join(', or ')}.`;
+}
+
+/**
  * Counts all messages that match, asks, and then changes them in the background. A task changes nothing until it is
- * started. Messages in flight that it leaves to their consumers count as `changed` from the beginning.
+ * started. Messages that it leaves to their consumers count as `changed` from the beginning.
  *
  * @param {Place} place
  * @param criteria as the server names them
  * @param {string} what the criteria in words, such as " that are visible"
- * @param {string} [asOf] when the user saw them. What has arrived or been received since is left alone
+ * @param {Promise<Schemas['SelectionView']>} [selection] what matched them earlier. By default, what matches now
  */
-export function actOnAll(place, action, criteria, what, asOf) {
+export function actOnAll(place, action, criteria, what, selection) {
   const { api, queue, group, report } = place;
   const { name, isDangerous } = ACTIONS[action];
   const isRedrive = action === 'redrive';
@@ -171,9 +223,10 @@ export function actOnAll(place, action, criteria, what, asOf) {
   const lookUp = async (before) => {
     const warning =
       before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : isReplay ? disabledWarning(group) : '');
+    const source = selection ? { selection: (await selection).id, except: criteria.except } : criteria;
     const { id, status, selected, changed } = await (before
       ? api.get(`/tasks/${/** @type {'id'} */ (before.id)}`)
-      : api.request('POST', '/tasks', { ...criteria, group: group.name, asOf }, { action, start: false }));
+      : api.request('POST', '/tasks', { ...source, group: group.name }, { action, start: false }));
     const affected = selected - changed;
     const declined = () => api.request('DELETE', `/tasks/${id}`).catch(() => undefined); // or else it expires
     const start = async ({ perSecond }) => {
@@ -186,14 +239,9 @@ export function actOnAll(place, action, criteria, what, asOf) {
     if (status !== 'selected') {
       return { text: 'Could not count the messages. Try again.' };
     }
-    const inFlight = stateNames(queue.api).inFlight.toLowerCase();
-    const left = isReplay
-      ? `${messages(changed)} will be skipped, because an earlier replay is still in the queue.`
-      : changed === 1
-        ? `1 message is ${inFlight}, and is left to its consumer.`
-        : `${messages(changed)} are ${inFlight}, and are left to their consumers.`;
+    const left = skipped(action, changed, queue, criteria, Boolean(selection));
     const spared = isReplay && !criteria.outcome ? ', except those that were removed in the console' : '';
-    const scope = `messages${what || ' in the queue'}${spared}`;
+    const scope = `${selection ? 'selected ' : ''}messages${what || ' in the queue'}${spared}`;
     const applies = changed > 0 ? `${left} This applies to all other ${scope}.` : `This applies to all ${scope}.`;
     const nothing = changed > 0 ? left : `There are no messages${what}.`;
     return {

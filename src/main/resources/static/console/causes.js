@@ -31,7 +31,7 @@ export class CausesScreen extends Component {
     const { group, name } = this.props.route.filters;
     /** @type {Map<string, Schemas['DeadLetterKind']>} */
     const kinds = new Map();
-    const counts = { kinds, attributes: /** @type {string[]} */ ([]), read: 0, now: /** @type {string} */ (undefined) };
+    const counts = { kinds, attributes: /** @type {string[]} */ ([]), read: 0 };
     let after;
     do {
       const page = await this.props.api.get('/dead-letters', { group, by: name, after });
@@ -40,7 +40,6 @@ export class CausesScreen extends Component {
         kinds.set(key, sum(kinds.get(key), kind));
       }
       counts.attributes = [...new Set([...counts.attributes, ...page.attributes])].sort();
-      counts.now ??= page.now;
       counts.read += page.read;
       after = page.next;
     } while (after && kinds.size < MAX_KINDS && step(counts));
@@ -180,8 +179,7 @@ export class CausesScreen extends Component {
 
   action(action, filters) {
     const { clock, queue } = this.props;
-    const onClick = () =>
-      actOnAll(this.props, action, criteria(filters, clock.now()), described(filters, queue.api), this.counts.data.now);
+    const onClick = () => actOnAll(this.props, action, criteria(filters, clock.now()), described(filters, queue.api));
     return button({ type: 'button', onClick }, actionName(action));
   }
 }

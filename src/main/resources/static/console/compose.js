@@ -1,6 +1,7 @@
 import { Component, createRef, h } from './preact.module.js';
 import { QueueApi } from './api.js';
 import { decoded, encoded } from './body.js';
+import { ask } from './dialog.js';
 import { closeLink, mark, reveal, tags } from './elements.js';
 import { Form } from './form.js';
 import { indented } from './json.js';
@@ -86,8 +87,9 @@ export class ComposePanel extends Component {
 class ComposeForm extends Component {
   /** @type {ComposeState} */
   state = this.initialState();
-  /** A receive changes the key, and the server then refuses to replace the original. */
+  /** Lets the server tell whether the original has been received since the form was opened. */
   originalKey = this.props.original?.key;
+  evenIfReceived = false;
   first = createRef();
   /** Kept, because the original loses them when it is deleted. */
   systemAttributes = this.props.original?.systemAttributes;
@@ -157,14 +159,14 @@ class ComposeForm extends Component {
   };
 
   send = async () => {
-    const { api, queue, group, original } = this.props;
+    const { queue, group, original } = this.props;
     const { toSource } = this.state;
     const isDirected = this.replaces() || this.state.isDirected;
     const source = toSource && original.deadLetterSource ? { ...queue, key: original.deadLetterSource } : queue;
     this.setState({ sent: undefined, problem: undefined, outcomes: undefined });
     /** @type {Schemas['SendResult'] & { original?: string }} */
     const sent = await (this.replaces()
-      ? api.request('POST', `/messages/${this.originalKey}/replace`, { group: group.name, toSource }, this.message())
+      ? this.replace()
       : new QueueApi(source).request(
           'POST',
           '/messages',
@@ -177,6 +179,31 @@ class ComposeForm extends Component {
     });
     sent.original === 'deleted' && this.setState({ replaces: false, isReplaced: true });
   };
+
+  /** Asks first if a consumer has received the original. The answer holds for later presses too. */
+  async replace() {
+    const { api, group } = this.props;
+    const parameters = { group: group.name, toSource: this.state.toSource, evenIfReceived: this.evenIfReceived };
+    try {
+      return await api.request('POST', `/messages/${this.originalKey}/replace`, parameters, this.message());
+    } catch (failure) {
+      if (failure.code !== 'OriginalReceived') {
+        throw failure;
+      }
+      await new Promise((resolve, reject) =>
+        ask({
+          title: 'Replace the original anyway?',
+          text: 'A consumer has received it since you opened this form, and may be working on it.',
+          action: 'Replace',
+          isDangerous: true,
+          run: resolve,
+          lookUp: async () => ({ declined: () => reject(failure) }),
+        }),
+      );
+      this.evenIfReceived = true;
+      return this.replace();
+    }
+  }
 
   render() {
     const { queue, original } = this.props;
@@ -234,6 +261,7 @@ class ComposeForm extends Component {
     const { queue, original } = this.props;
     return [
       original.state === 'gone' && !this.state.isReplaced && whereabouts(original),
+      original.state === 'inFlight' && 'A consumer may be working on the original.',
       CAUTIONS[original.cause?.kind],
       queue.fifo &&
         `The copy goes to the end of its ${groupWords(queue.api).one}, behind the messages that are already there.`,

@@ -6,16 +6,18 @@ const NEWLINE = 10;
 const ERROR_BYTES = 1000;
 /** How long the browser has to start saving a file, in milliseconds. */
 const SAVING = 60_000;
+/** A large export takes much longer than other reads. */
+const TIMEOUT = 3_600_000;
 
 /**
- * Downloads the ticked messages. A plain link could not tell that some of them have left the queue.
+ * Downloads selected messages. A plain link could neither count them nor report a failure.
  *
  * @param {Pick<QueueProps, 'queue' | 'report'>} place
  * @param {string} link
- * @param {number} ticked
+ * @param {number} selected
  */
-export async function exportTicked({ queue, report }, link, ticked) {
-  const file = await exchange(link, { headers: sessionHeaders() });
+export async function exportSelected({ queue, report }, link, selected) {
+  const file = await exchange(link, { headers: sessionHeaders(), timeout: TIMEOUT });
   // Only the last line can say that the server failed halfway
   const [failure] = (await file.slice(-ERROR_BYTES).text()).match(/^{"error":.*/m) ?? [];
   if (failure) {
@@ -28,8 +30,8 @@ export async function exportTicked({ queue, report }, link, ticked) {
     setTimeout(() => URL.revokeObjectURL(href), SAVING);
   }
   report(
-    lines < ticked
-      ? `Exported ${count(lines)} of ${messages(ticked)}. The others had left the queue.`
+    lines < selected
+      ? `Exported ${count(lines)} of ${messages(selected)}. The others had been received, moved or deleted.`
       : `Exported ${messages(lines)}.`,
   );
 }
@@ -39,7 +41,9 @@ async function countLines(file) {
   const reader = file.stream().getReader();
   let lines = 0;
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    lines += part.value.filter((byte) => byte === NEWLINE).length;
+    for (let at = part.value.indexOf(NEWLINE); at >= 0; at = part.value.indexOf(NEWLINE, at + 1)) {
+      lines++;
+    }
   }
   return lines;
 }

@@ -2,13 +2,13 @@ import { Component, createRef, h } from './preact.module.js';
 import { server } from './api.js';
 import { archivedCount, archiveNotices, emptyArchive, isArchive, OUTCOMES, replayTag } from './archive.js';
 import { preview } from './body.js';
-import { actionName, actOnAll, question } from './bulk.js';
-import { Action } from './change.js';
+import { actionName, actOnAll, question, select } from './bulk.js';
+import { Action, Change } from './change.js';
 import { columnCells, columnHeads, columnsOf } from './columns.js';
 import { ociCommand, queueAddress, shell } from './command.js';
 import { ask } from './dialog.js';
 import { copyable, dismissButton, named, tags, when } from './elements.js';
-import { exportTicked } from './export.js';
+import { exportSelected } from './export.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
 import { PassedThrough } from './passed.js';
@@ -37,16 +37,15 @@ const OF_STORED_ONLY = ['state', 'sent', 'source', 'withoutAttribute', 'emptyAtt
  * @typedef {object} Rows
  * @property {Message[]} items
  * @property {Record<string, string>} criteria computed once, because "today" must not change from page to page
- * @property {string} now when they were read, on the account's clock
  * @property {number} read how many messages the server has examined
  * @property {string} [next]
  * @property {number} [waiting] how many new messages are held back
  */
 
 /**
- * `all` is the list as it was when the user selected all matches. `chosen` then has the exceptions.
+ * `all` is what matched when the user selected all matches. `chosen` then has the exceptions.
  *
- * @typedef {{ chosen: Map<string, Message>, all?: Rows }} MessageListState
+ * @typedef {{ chosen: Map<string, Message>, all?: Promise<Schemas['SelectionView']> }} MessageListState
  */
 
 /**
@@ -64,7 +63,9 @@ export class MessageList extends Component {
     idOf: ({ id }) => id,
     cost: 10,
     merge: (polled, before) => (this.isRead() && before.items.length > 0 ? inPlace(polled, before) : polled),
+    isHeld: () => Boolean(this.state.all), // a new row would look selected
   });
+  selecting = new Change(this, { showsFailure: false });
   list = createRef();
   wasEmpty = false;
 
@@ -109,7 +110,7 @@ export class MessageList extends Component {
     });
     clock.set(now);
     messages.some((message) => message.deadLetterSource) && this.props.foundDeadLetters();
-    return { items: messages, criteria: wanted, now: previous?.now ?? now, read: (previous?.read ?? 0) + read, next };
+    return { items: messages, criteria: wanted, read: (previous?.read ?? 0) + read, next };
   }
 
   /** Whether moving the rows would disturb the user. */
@@ -161,7 +162,19 @@ export class MessageList extends Component {
     this.setState({ chosen: new Map(present.map((each) => [each.id, each])), all: undefined });
   };
 
-  chooseAll = () => this.setState({ chosen: new Map(), all: this.rows.data });
+  /** The actions are offered at once, and wait for the server themselves. */
+  chooseAll(name) {
+    const { chosen } = this.state;
+    this.selecting.run(name, async () => {
+      const all = select(this.props, this.rows.data.criteria);
+      this.setState({ chosen: new Map(), all });
+      this.selecting.edited(); // the button is gone, so another press is a new one
+      await all.catch((failure) => {
+        this.setState((state) => (state.all === all ? { chosen, all: undefined } : {}));
+        throw failure;
+      });
+    });
+  }
 
   chooseNone = () => this.setState({ chosen: new Map(), all: undefined });
 
@@ -348,6 +361,7 @@ export class MessageList extends Component {
     const { filters } = route;
     const ticked = this.ticked();
     const isHidden = all ? filters.state !== 'visible' : ticked.some(({ state }) => state !== 'visible');
+    const selectAll = this.isSearch() || filters.state ? 'Select all matches' : 'Select all';
     const action = (name, isPossible = true) =>
       !server.readOnly &&
       isPossible &&
@@ -362,8 +376,8 @@ export class MessageList extends Component {
         this.rows.data.next &&
         this.shown().every(({ id, state }) => chosen.has(id) || state === 'gone') &&
         button(
-          { type: 'button', class: 'quiet', onClick: this.chooseAll },
-          this.isSearch() || filters.state ? 'Select all matches' : 'Select all',
+          { type: 'button', class: 'quiet', disabled: this.selecting.isBusy, onClick: () => this.chooseAll(selectAll) },
+          selectAll,
         ),
       isArchive(filters)
         ? action('replay')
@@ -381,28 +395,25 @@ export class MessageList extends Component {
     return described(this.props.route.filters, this.props.queue.api) + except;
   }
 
-  /** The selection of all matches, as the server names it. */
-  matches() {
-    const { all, chosen } = this.state;
-    return { ...all.criteria, group: this.props.group.name, except: [...chosen.keys()].join() || undefined };
+  /** The IDs of the unticked exceptions to all matches. */
+  except() {
+    return [...this.state.chosen.keys()].join() || undefined;
   }
 
   exportControl() {
     const { api, group } = this.props;
+    const { all, chosen } = this.state;
     const keys = this.ticked().map(({ key }) => key);
-    const href = api.link('/export', this.state.all ? this.matches() : { group: group.name, messages: keys.join() });
-    return (
-      href.length < MAX_LINK &&
-      (this.state.all
-        ? a({ class: 'button', href, download: '' }, 'Export')
-        : h(Action, { label: 'Export', run: () => exportTicked(this.props, href, keys.length) }))
-    );
+    const parameters = { group: group.name, ...(all ? { except: this.except() } : { messages: keys.join() }) };
+    const run = async () => {
+      const selection = await all;
+      const link = api.link('/export', { ...parameters, selection: selection?.id });
+      await exportSelected(this.props, link, selection ? selection.selected - chosen.size : keys.length);
+    };
+    return api.link('/export', parameters).length < MAX_LINK && h(Action, { label: 'Export', run });
   }
 
-  replayAll = () => {
-    const { criteria: wanted, now } = this.rows.data;
-    actOnAll(this.props, 'replay', wanted, this.described(), now);
-  };
+  replayAll = () => actOnAll(this.props, 'replay', this.rows.data.criteria, this.described());
 
   act(action) {
     const report = (result) => {
@@ -411,8 +422,9 @@ export class MessageList extends Component {
     };
     const place = { ...this.props, report };
     const isWanted = ({ state }) => action !== 'release' || state !== 'visible';
+    const matches = { ...this.rows.data.criteria, except: this.except() };
     this.state.all
-      ? actOnAll(place, action, this.matches(), this.described(), this.state.all.now)
+      ? actOnAll(place, action, matches, this.described(), this.state.all)
       : ask(question(place, action, this.ticked().filter(isWanted)));
   }
 
@@ -523,7 +535,6 @@ function inPlace(polled, before) {
   const waiting = polled.items.filter(({ id }) => !known.has(id)).length;
   return {
     ...before,
-    now: waiting > 0 ? before.now : polled.now,
     items: before.items.map(
       (message, i) => latest.get(message.id) ?? (i < end ? { ...message, state: 'gone' } : message),
     ),

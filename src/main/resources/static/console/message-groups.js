@@ -196,7 +196,7 @@ export class MessageGroupsScreen extends Component {
       const batch = await this.inFlight(name);
       return batch.length === 0
         ? { text: 'None of its messages is in flight anymore.' }
-        : { ...question(this.props, 'release', batch), title, details: bodies(batch) };
+        : { ...question(this.props, 'release', batch, { isNamed: true }), title, details: bodies(batch) };
     };
     ask({ title, action: 'Release', lookUp });
   }
@@ -206,11 +206,12 @@ export class MessageGroupsScreen extends Component {
     const title = `Skip the next message in ${name}?`;
     const lookUp = async () => {
       const batch = await this.inFlight(name);
-      const skipped = batch.length > 0 ? batch : [shown];
+      // A consumer that retries may have released it, and still hold the good messages behind it
+      const skipped = batch.some(({ id }) => id === shown.id) ? batch : [shown];
       return {
-        run: question(this.props, 'delete', skipped).run,
+        run: question(this.props, 'delete', skipped, { isNamed: true }).run,
         details: bodies(skipped),
-        warning: batch.length > 0 && `A consumer may still be processing ${batch.length === 1 ? 'it' : 'them'}.`,
+        warning: `A consumer may be working on ${skipped.length === 1 ? 'it' : 'them'}.`,
         ...(skipped.length === 1
           ? { text: 'This deletes the message so that the one after it can be delivered.' }
           : {

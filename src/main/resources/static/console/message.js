@@ -129,7 +129,10 @@ export class MessagePanel extends Component {
     const { queue, group, route, edit } = this.props;
     const { filters } = route;
     const action = (name) =>
-      button({ type: 'button', onClick: () => ask(question(this.props, name, [message])) }, actionName(name));
+      button(
+        { type: 'button', onClick: () => ask(question(this.props, name, [message], { isNamed: true })) },
+        actionName(name),
+      );
     const isThere = state !== 'gone' && !server.readOnly;
     return div(
       { class: 'actions of' },

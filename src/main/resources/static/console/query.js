@@ -236,13 +236,20 @@ export class PagedQuery extends Query {
    *   idOf: (item: any) => string,
    *   patience?: number,
    *   merge?: (polled: any, before: any) => any,
-   * }} options `patience` limits a read, in milliseconds. `merge` decides what a poll shows
+   *   isHeld?: () => boolean,
+   * }} options `patience` limits a read, in milliseconds. `merge` decides what a poll shows, and while `isHeld`, also
+   *   what a refresh shows
    */
-  constructor(component, readPage, { size, idOf, patience = Infinity, merge = (polled) => polled, ...options }) {
+  constructor(
+    component,
+    readPage,
+    { size, idOf, patience = Infinity, merge = (polled) => polled, isHeld, ...options },
+  ) {
     let isMore = false;
     const read = async (before, { isPoll, step }) => {
       let list = isMore ? before : undefined;
       const wanted = before?.wanted ?? size;
+      const isReload = !isMore;
       isMore = false;
       const end = performance.now() + patience;
       do {
@@ -251,7 +258,7 @@ export class PagedQuery extends Query {
         const known = new Set(items.map(idOf)); // an item that has changed between two pages may be on both
         list = { ...page, wanted, items: [...items, ...page.items.filter((item) => !known.has(idOf(item)))] };
       } while (list.next !== undefined && list.items.length < wanted && performance.now() < end && step(list));
-      return isPoll && before ? merge(list, before) : list;
+      return before && (isPoll || (isReload && isHeld?.())) ? merge(list, before) : list;
     };
     super(component, read, options);
     this.more = () => {

@@ -42,8 +42,12 @@ public final class AdminRoutes {
     /** A plan is posted, because it has a body, but only reads. */
     private static final RequestMatcher PLANS = pathPattern(HttpMethod.POST, "/_polyqueue/queue-file/plan");
 
+    /** A selection changes no message, and a viewer needs one for an export. */
+    private static final RequestMatcher SELECTIONS = pathPattern(HttpMethod.POST, "/_polyqueue/queues/*/selections");
+
     /** The {@link #CHANGES} that need an operator. */
-    public static final RequestMatcher WRITES = request -> CHANGES.matches(request) && !PLANS.matches(request);
+    public static final RequestMatcher WRITES =
+            request -> CHANGES.matches(request) && !PLANS.matches(request) && !SELECTIONS.matches(request);
 
     private AdminRoutes() {}
 }

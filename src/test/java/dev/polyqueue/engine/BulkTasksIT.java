@@ -12,20 +12,29 @@ import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageScanService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,6 +84,75 @@ class BulkTasksIT {
         assertThat(engine.counts(queue)).isEqualTo(new MessageCounts(1, 1, 0));
         assertThat(engine.delete(queue, received.get(0).receipt(), ReceiptRule.IN_FLIGHT))
                 .isEqualTo(Settled.Outcome.DONE);
+    }
+
+    @Test
+    void aScanSeesNothingThatHappensBetweenItsSteps() {
+        Queue queue = engine.standard();
+        for (int i = 0; i < 11; i++) {
+            engine.send(queue, Collections.nCopies(100, "early").toArray(String[]::new));
+        }
+        List<FoundMessage> found = new ArrayList<>();
+
+        TestServer.shared()
+                .bean(MessageScanService.class)
+                .scan(queue, queue.primary(), EngineFixture.everything(), (messages, _) -> {
+                    if (found.isEmpty()) {
+                        assertThat(messages).hasSizeBetween(1, 1_000);
+                        engine.send(queue, "late");
+                        IntStream.range(0, 11).forEach(_ -> receive(queue, 100));
+                    }
+                    found.addAll(messages);
+                    return true;
+                });
+
+        assertThat(found).hasSize(1_100).allMatch(message -> message.receiveCount() == 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(QueueKind.class)
+    void aConstantHeartbeatDoesNotProtectAMessage(QueueKind kind) {
+        Queue queue = queue(kind);
+        for (int round = 0; round < 10; round++) {
+            send(queue, "held " + round);
+            Receipt receipt = receive(queue, 1).getFirst().receipt();
+            List<MessagePosition> seen = engine.positions(queue, queue.primary());
+            AtomicInteger beats = new AtomicInteger();
+            AtomicBoolean over = new AtomicBoolean();
+            CompletableFuture<Boolean> heart = Background.call(() -> {
+                while (!over.get()) {
+                    engine.change(queue, receipt, HOUR + beats.incrementAndGet(), ReceiptRule.IN_FLIGHT);
+                }
+                return true;
+            });
+            try {
+                await().until(() -> beats.get() > 1);
+                assertThat(apply(queue, BulkAction.DELETE, seen)).isEqualTo(new BulkResult(1, 0, 0));
+            } finally {
+                over.set(true);
+            }
+            get(heart);
+        }
+    }
+
+    @Test
+    void aDeadLetterThatWasRedrivenAndHasFailedAgainIsNotTheSelectedOne() {
+        EngineFixture own = EngineFixture.withClock();
+        Queue queue = own.channelled(1);
+        ConsumerGroup dead = queue.deadLetterGroup(queue.primary()).orElseThrow();
+        Runnable fail = () -> {
+            own.change(queue, own.receive(queue, 1).getFirst().receipt(), 0, ReceiptRule.LATEST);
+            get(own.messages.moveDueDeadLetters(queue));
+            own.clock.advance(Duration.ofSeconds(1));
+        };
+        own.send(queue, "dead");
+        fail.run();
+        List<MessagePosition> seen = own.positions(queue, dead);
+        assertThat(tasks.apply(queue, dead, BulkAction.REDRIVE, seen).done()).isOne();
+        fail.run();
+        assertThat(own.positions(queue, dead)).hasSize(1);
+
+        assertThat(tasks.apply(queue, dead, BulkAction.DELETE, seen)).isEqualTo(new BulkResult(0, 1, 0));
     }
 
     @Test

@@ -185,7 +185,13 @@ final class EngineFixture {
 
     /** Where a consumer group's messages are, the oldest first, as the console would find them. */
     List<MessagePosition> positions(Queue queue, ConsumerGroup group) {
-        SearchCriteria all = new SearchCriteria(
+        return search.next(queue, group, everything(), null, 1_000).messages().stream()
+                .map(FoundMessage::position)
+                .toList();
+    }
+
+    static SearchCriteria everything() {
+        return new SearchCriteria(
                 MessageState.ANY,
                 SearchOrder.OLDEST_FIRST,
                 "",
@@ -198,9 +204,6 @@ final class EngineFixture {
                 Long.MAX_VALUE,
                 ArchiveCriteria.ANY,
                 0);
-        return search.next(queue, group, all, null, 1_000).messages().stream()
-                .map(FoundMessage::position)
-                .toList();
     }
 
     CompletableFuture<List<Delivery>> receiving(Queue queue, int limit, long visibilityMillis, long waitMillis) {

@@ -318,6 +318,9 @@ class LoginIT {
                 RawRequest.of("POST", queue + "/messages?" + account)
                         .withBody("application/json", "{\"body\":\"hush-1\"}"));
         send(TestUsers.VIEWER, get(queue + "/export?bodyContains=hush-1&" + account));
+        assertThat(send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/selections?search=hush-1&" + account))
+                        .status())
+                .isEqualTo(201);
         send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
         send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge?" + account));
         send(

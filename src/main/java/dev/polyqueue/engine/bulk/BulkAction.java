@@ -2,6 +2,8 @@ package dev.polyqueue.engine.bulk;
 
 /** An operation on selected messages. */
 public enum BulkAction {
+    /** Only remember which messages match, for other tasks and for exports. Such a task never runs. */
+    SELECT,
     DELETE,
     /** Make hidden messages visible. */
     RELEASE,

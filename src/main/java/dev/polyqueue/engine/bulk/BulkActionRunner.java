@@ -9,8 +9,6 @@ import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveRepository;
 import dev.polyqueue.engine.message.archive.Archiving;
-import dev.polyqueue.engine.message.fifo.MessageGroupKey;
-import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -22,6 +20,8 @@ import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 class BulkActionRunner {
 
     private final SelectedMessageRepository selected;
-    private final MessageGroupRepository messageGroups;
+    private final SelectedMessageLocker locker;
     private final MessageTransfer transfer;
     private final ArchiveRepository archives;
     private final ArchivePolicy policy;
@@ -42,7 +42,7 @@ class BulkActionRunner {
 
     BulkActionRunner(
             SelectedMessageRepository selected,
-            MessageGroupRepository messageGroups,
+            SelectedMessageLocker locker,
             MessageTransfer transfer,
             ArchiveRepository archives,
             ArchivePolicy policy,
@@ -50,7 +50,7 @@ class BulkActionRunner {
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.selected = selected;
-        this.messageGroups = messageGroups;
+        this.locker = locker;
         this.transfer = transfer;
         this.archives = archives;
         this.policy = policy;
@@ -60,8 +60,8 @@ class BulkActionRunner {
     }
 
     /**
-     * Applies the action to the messages that are unchanged since their selection. May stop early; the result says how
-     * many it has processed.
+     * Applies the action to the messages that {@link SelectedMessageLocker} chooses. May stop early; the result says
+     * how many it has processed.
      *
      * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
      */
@@ -70,11 +70,12 @@ class BulkActionRunner {
         boolean inDeadLetterGroup = selection.consumerGroup().isDeadLetterGroup();
         DestinationResolver destinations =
                 context.destinations(queue, inDeadLetterGroup ? queue.key().name() : null);
-        int consumerGroupId = selection.consumerGroup().id();
         BulkStep step = switch (selection.action()) {
+            case SELECT -> throw new IllegalArgumentException("A selection has no action");
             case DELETE -> delete(selection, messages, now);
             case DELETE_ARCHIVED ->
                 step(
+                        messages,
                         messages,
                         archives.delete(
                                 queue,
@@ -83,11 +84,11 @@ class BulkActionRunner {
                                         .map(MessagePosition::archiveKey)
                                         .toList()));
             case REPLAY -> replayer.replay(selection, messages);
-            case RELEASE -> step(messages, selected.release(queue, consumerGroupId, messages, now));
+            case RELEASE -> release(selection, messages, now);
             case REDRIVE ->
                 inDeadLetterGroup && !queue.isFifo()
                         ? returnToConsumerGroup(selection, messages, now)
-                        : redrive(selection, messages, destinations, now);
+                        : redrive(selection, messages, locker.lock(selection, messages, now), destinations, now);
         };
         if (!step.done().isEmpty()) {
             commitOrder.afterCommit(() -> report(selection, step, now));
@@ -104,16 +105,49 @@ class BulkActionRunner {
         Archiving archiving =
                 policy.archiving(ArchiveOutcome.REMOVED, selection.queue(), selection.consumerGroup(), now);
         List<MessagePosition> some = messages.subList(0, archiving.maxMessages(messages.size()));
+        List<MessagePosition> locked = inOrder(some, locker.lock(selection, some, now));
         return step(
                 some,
-                selected.delete(selection.queue(), selection.consumerGroup().id(), some, archiving, now));
+                locked,
+                selected.delete(selection.queue(), selection.consumerGroup().id(), locked, archiving, now));
     }
 
-    private static BulkStep step(List<MessagePosition> messages, Set<Long> changed) {
-        List<MessagePosition> done = messages.stream()
-                .filter(message -> changed.contains(message.id()))
+    private BulkStep release(Selection selection, List<MessagePosition> messages, long now) {
+        List<MessagePosition> locked =
+                List.copyOf(locker.lock(selection, messages, now).values());
+        return step(
+                messages,
+                locked,
+                selected.release(selection.queue(), selection.consumerGroup().id(), locked, now));
+    }
+
+    /** The current positions of those messages that are locked. */
+    private static List<MessagePosition> inOrder(List<MessagePosition> messages, Map<Long, MessagePosition> locked) {
+        return messages.stream()
+                .map(message -> locked.get(message.id()))
+                .filter(Objects::nonNull)
+                .distinct()
                 .toList();
-        return new BulkStep(done, List.of(), new BulkResult(done.size(), messages.size() - done.size(), 0));
+    }
+
+    /** Only the given messages count, although a release can change others too. */
+    private static BulkStep step(List<MessagePosition> messages, List<MessagePosition> locked, Set<Long> changed) {
+        long done = messages.stream()
+                .map(MessagePosition::id)
+                .distinct()
+                .filter(changed::contains)
+                .count();
+        return new BulkStep(
+                locked.stream()
+                        .filter(message -> changed.contains(message.id()))
+                        .toList(),
+                List.of(),
+                new BulkResult(done, messages.size() - done, 0));
+    }
+
+    /** A redrive leaves a message in flight to its consumer, unless it is named. */
+    private static long visibleBy(Selection selection, long now) {
+        return selection.evenIfReceived() ? Long.MAX_VALUE : now;
     }
 
     /** Returns messages from a standard queue's dead-letter group to the consumer group that they came from. */
@@ -124,10 +158,17 @@ class BulkActionRunner {
         if (target.isEmpty()) {
             return new BulkStep(List.of(), List.of(), new BulkResult(0, 0, messages.size()));
         }
+        List<MessagePosition> locked = inOrder(messages, locker.lock(selection, messages, now));
         BulkStep step = step(
                 messages,
+                locked,
                 selected.returnToConsumerGroup(
-                        queue, selection.consumerGroup().id(), target.get().id(), messages, now));
+                        queue,
+                        selection.consumerGroup().id(),
+                        target.get().id(),
+                        locked,
+                        visibleBy(selection, now),
+                        now));
         List<Moved> moved = step.done().stream()
                 .map(message -> new Moved(message.id(), message.id(), queue, target.get()))
                 .toList();
@@ -136,19 +177,18 @@ class BulkActionRunner {
 
     /** Processes only the first messages if all of them would be too large for one step. */
     private BulkStep redrive(
-            Selection selection, List<MessagePosition> messages, DestinationResolver destinations, long now) {
+            Selection selection,
+            List<MessagePosition> messages,
+            Map<Long, MessagePosition> locked,
+            DestinationResolver destinations,
+            long now) {
         Queue queue = selection.queue();
         ConsumerGroup from = selection.consumerGroup();
-        if (queue.isFifo()) { // with the destination, if that is in the same queue, so that the lock order holds
-            messageGroups.lock(messages.stream()
-                    .flatMap(message -> queue.allConsumerGroups().stream()
-                            .map(owner -> MessageGroupKey.of(queue, owner, message.messageGroup())))
-                    .toList());
-        }
+        List<MessagePosition> current = inOrder(messages, locked);
         List<MoveCandidate> movable = new ArrayList<>();
         int withoutSource = 0;
         long bytes = 0;
-        for (MoveCandidate message : transfer.findMovable(queue, from, messages, now)) {
+        for (MoveCandidate message : transfer.findMovable(queue, from, current, visibleBy(selection, now))) {
             if (destinations.find(message.source()).isEmpty()) {
                 withoutSource++;
             } else if (!transfer.isTooLarge(message)) {
@@ -157,13 +197,13 @@ class BulkActionRunner {
             }
         }
         if (bytes > transfer.maxStepBytes() && messages.size() > 1) {
-            return redrive(selection, messages.subList(0, messages.size() / 2), destinations, now);
+            return redrive(selection, messages.subList(0, messages.size() / 2), locked, destinations, now);
         }
         movable.sort(Comparator.comparingLong(message -> message.key().id()));
         List<Moved> moved = transfer.move(queue, from, movable, destinations, now);
         Set<Long> done = moved.stream().map(Moved::id).collect(Collectors.toSet());
         return new BulkStep(
-                messages.stream().filter(message -> done.contains(message.id())).toList(),
+                current.stream().filter(message -> done.contains(message.id())).toList(),
                 moved,
                 new BulkResult(moved.size(), messages.size() - moved.size() - withoutSource, withoutSource));
     }
@@ -194,7 +234,7 @@ class BulkActionRunner {
                                 .toList(),
                         results);
             case REDRIVE -> observer.moved(queue, step.moved());
-            case DELETE_ARCHIVED, REPLAY -> {} // a replay reports its own sends
+            case SELECT, DELETE_ARCHIVED, REPLAY -> {} // a replay reports its own sends
         }
     }
 }

@@ -1,11 +1,12 @@
 package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.queue.QueueKey;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bulk action that runs in the background. Its messages are selected first, and those that change before their turn
- * are skipped.
+ * A bulk action that runs in the background. Its messages are selected first, and those that are received before their
+ * turn are skipped.
  *
  * @param id unique
  * @param group the name of the consumer group whose messages they are
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param progressedAt the time of the latest progress, by the same clock
  * @param selected the number of messages
  * @param result the outcome so far
+ * @param filter the search of a task that only {@linkplain BulkAction#SELECT selects}; otherwise empty
  */
 public record BulkTask(
         String id,
@@ -25,7 +27,8 @@ public record BulkTask(
         long createdAt,
         long progressedAt,
         long selected,
-        BulkResult result) {
+        BulkResult result,
+        Map<String, String> filter) {
 
     public enum Status {
         /** More messages may be selected. */

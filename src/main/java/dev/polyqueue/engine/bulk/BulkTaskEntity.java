@@ -2,10 +2,12 @@ package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.task.Task;
 import dev.polyqueue.engine.task.TaskEndedEvent;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -13,8 +15,10 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.NullUnmarked;
 
 /** A stored {@link BulkTask}. Its times come from the service's clock, not the account's. */
@@ -50,10 +54,16 @@ class BulkTaskEntity implements Task {
     private long withoutSource;
     private String origin;
 
+    @Convert(converter = JsonMapConverter.class)
+    @ColumnTransformer(write = "?::jsonb")
+    @Column(columnDefinition = "jsonb")
+    private Map<String, String> filter;
+
     protected BulkTaskEntity() {}
 
     /** A task whose messages are selected next. */
-    BulkTaskEntity(Selection selection, Integer perSecond, String origin, Instant now) {
+    BulkTaskEntity(Selection selection, Integer perSecond, String origin, Map<String, String> filter, Instant now) {
+        this.filter = filter;
         this.origin = origin;
         this.id = UUID.randomUUID().toString();
         this.queueId = selection.queue().id();
@@ -135,6 +145,7 @@ class BulkTaskEntity implements Task {
                 createdAt.toEpochMilli(),
                 progressedAt.toEpochMilli(),
                 selected,
-                new BulkResult(done, changed, withoutSource));
+                new BulkResult(done, changed, withoutSource),
+                filter);
     }
 }

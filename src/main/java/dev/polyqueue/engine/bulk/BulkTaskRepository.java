@@ -18,7 +18,12 @@ import org.springframework.data.jpa.repository.QueryHints;
 
 interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
 
-    List<BulkTaskEntity> findByQueueIdOrderByCreatedAtDescIdAsc(long queueId, Limit limit);
+    List<BulkTaskEntity> findByQueueIdAndActionNotOrderByCreatedAtDescIdAsc(
+            long queueId, BulkAction action, Limit limit);
+
+    /** The newest first. */
+    @Query("select id from BulkTaskEntity where queueId = :queueId and action = :action order by createdAt desc, id")
+    List<String> findIds(long queueId, BulkAction action);
 
     @Query("select id from BulkTaskEntity where status = RUNNING order by createdAt, id")
     List<String> findRunningIds();

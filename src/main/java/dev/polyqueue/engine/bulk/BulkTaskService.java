@@ -13,6 +13,7 @@ import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Deletes, releases, redrives and replays selected messages, at once or as a background task. Skips messages that were
- * received, released, deleted or moved since their selection.
+ * received, deleted or moved since their selection.
  */
 @Service
 public class BulkTaskService {
@@ -33,6 +34,9 @@ public class BulkTaskService {
     private static final int MAX_TRIES = 50;
     private static final Duration KEPT = Duration.ofDays(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+    /** Nobody deletes a selection, so each queue keeps only this many. */
+    private static final int MAX_SELECTIONS = 20;
 
     private final BulkTaskRepository repository;
     private final SelectedMessageRepository selected;
@@ -62,13 +66,23 @@ public class BulkTaskService {
     /** Changes a few messages at once. Skips the rest if their consumer group is purged or deleted meanwhile. */
     public BulkResult apply(
             Queue queue, ConsumerGroup consumerGroup, BulkAction action, List<MessagePosition> messages) {
+        return apply(queue, consumerGroup, action, messages, false);
+    }
+
+    /** @param evenIfReceived whether to change messages that were received after they were found, too */
+    public BulkResult apply(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            BulkAction action,
+            List<MessagePosition> messages,
+            boolean evenIfReceived) {
         Queue current = queue;
         BulkResult result = BulkResult.NOTHING;
         long requestedAt = clocks.service().now();
         int tries = 0;
         while (result.total() < messages.size()) {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
-            Selection selection = new Selection(current, consumerGroup, action, requestedAt);
+            Selection selection = new Selection(current, consumerGroup, action, requestedAt, evenIfReceived);
             Optional<BulkStep> step = runner.tryStep(
                     context -> actionRunner.apply(selection, next, clocks.now(queue.account()), context));
             if (step.isPresent()) {
@@ -98,11 +112,35 @@ public class BulkTaskService {
     @Transactional
     public BulkTask create(
             Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond, String origin) {
+        return save(queue, consumerGroup, action, perSecond, origin, Map.of());
+    }
+
+    /**
+     * Creates a task that only selects, and deletes the queue's oldest one if there are too many.
+     *
+     * @param filter describes the search. It is only stored
+     * @throws QueueNotFoundException if the queue was deleted meanwhile
+     */
+    @Transactional
+    public BulkTask createSelection(Queue queue, ConsumerGroup consumerGroup, Map<String, String> filter) {
+        repository.deleteAllByIdInBatch(repository.findIds(queue.id(), BulkAction.SELECT).stream()
+                .skip(MAX_SELECTIONS - 1)
+                .toList());
+        return save(queue, consumerGroup, BulkAction.SELECT, null, "", filter);
+    }
+
+    private BulkTask save(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            BulkAction action,
+            @Nullable Integer perSecond,
+            String origin,
+            Map<String, String> filter) {
         Selection selection =
-                new Selection(queue, consumerGroup, action, clocks.service().now());
+                new Selection(queue, consumerGroup, action, clocks.service().now(), false);
         try {
             return repository
-                    .saveAndFlush(new BulkTaskEntity(selection, perSecond, origin, now()))
+                    .saveAndFlush(new BulkTaskEntity(selection, perSecond, origin, filter, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException deleted) {
             throw new QueueNotFoundException();
@@ -189,10 +227,22 @@ public class BulkTaskService {
         return repository.findById(id).map(BulkTaskEntity::toBulkTask);
     }
 
-    /** The tasks of a queue, the newest first. */
+    /**
+     * Reads the next messages of a task that only selects. Empty at the end, and after the task was deleted.
+     *
+     * @param passed how many were read before
+     */
+    @Transactional(readOnly = true)
+    public List<MessagePosition> read(BulkTask selection, boolean archived, long passed, int limit) {
+        return selected.after(selection.id(), archived, passed, limit);
+    }
+
+    /** The tasks of a queue, the newest first, without those that only select. */
     @Transactional(readOnly = true)
     public List<BulkTask> latest(Queue queue, int limit) {
-        return repository.findByQueueIdOrderByCreatedAtDescIdAsc(queue.id(), Limit.of(limit)).stream()
+        return repository
+                .findByQueueIdAndActionNotOrderByCreatedAtDescIdAsc(queue.id(), BulkAction.SELECT, Limit.of(limit))
+                .stream()
                 .map(BulkTaskEntity::toBulkTask)
                 .toList();
     }

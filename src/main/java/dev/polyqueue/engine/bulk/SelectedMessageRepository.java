@@ -21,6 +21,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,9 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * Stores the positions of selected messages, and changes the messages that are still at those positions. A message that
- * was received, hidden or deleted since has left its position, and is skipped. So is a standard message that a receive
- * has locked.
+ * Stores the positions of selected messages, and changes messages that {@link SelectedMessageLocker} has locked.
  */
 @Repository
 class SelectedMessageRepository {
@@ -67,7 +66,7 @@ class SelectedMessageRepository {
     private static final String RETURN_TO_GROUP = MessageSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
-              WHERE visible_at <= :now AND EXISTS (
+              WHERE visible_at <= :visibleBy AND EXISTS (
                 SELECT 1 FROM active_consumer_group
                 WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
               ) AND EXISTS (
@@ -86,45 +85,40 @@ class SelectedMessageRepository {
             RETURNING id
             """);
 
-    /**
-     * Deletes the FIFO messages that are unchanged since their selection. A receive would have changed {@code
-     * visible_at}.
-     */
     private static final String FIFO_DELETE = MessageSql.expand("""
             WITH gone AS (
               DELETE FROM fifo_delivery AS message
-              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                           :visibleAt::int8[]) AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-              WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
+                    AS seen(queue_id, consumer_group_id, message_group, sequence)
+              WHERE ${fifoMessageIsAt(seen)}
               RETURNING message.*)
             SELECT id FROM gone
             """);
 
     private static final String FIFO_ARCHIVE = ArchiveSql.fifo(FIFO_DELETE);
 
-    /** Makes the FIFO messages visible that are unchanged since their selection. */
     private static final String FIFO_RELEASE = MessageSql.expand("""
             UPDATE fifo_delivery AS message SET visible_at = :now, ${leaveOneAttempt}, ${endAttempt(message)}
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                        :visibleAt::int8[])
-                 AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-            WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
+                 AS seen(queue_id, consumer_group_id, message_group, sequence)
+            WHERE ${fifoMessageIsAt(seen)}
             RETURNING message.id
             """, RELEASE_FRAGMENTS);
 
     private static final String APPEND = """
-            INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
+            INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups, last_receives)
             VALUES (:taskId, :before, :bucket::int4[], :visibleAt::int8[], :messageId::int8[], :sequence::int8[],
-                    :messageGroup::text[])
+                    :messageGroup::text[], :lastReceive::int8[])
             """;
 
     /** Each row of {@code bulk_message} holds a chunk of positions in arrays. One call reads from one chunk. */
     private static final String NEXT = """
-            SELECT message.bucket, message.visible_at, message.id, message.sequence, message.message_group
+            SELECT message.bucket, message.visible_at, message.id, message.sequence, message.message_group,
+                   message.last_receive
             FROM (SELECT * FROM bulk_message WHERE task_id = :id AND before <= :passed
                   ORDER BY before DESC LIMIT 1) AS part,
-                 unnest(part.buckets, part.visible_at, part.ids, part.sequences, part.message_groups)
-                 WITH ORDINALITY AS message(bucket, visible_at, id, sequence, message_group, number)
+                 unnest(part.buckets, part.visible_at, part.ids, part.sequences, part.message_groups, part.last_receives)
+                 WITH ORDINALITY AS message(bucket, visible_at, id, sequence, message_group, last_receive, number)
             WHERE message.number > :passed - part.before ORDER BY message.number LIMIT :limit
             """;
 
@@ -145,10 +139,10 @@ class SelectedMessageRepository {
                   AS message(replays, finished_at, id, sequence, origin)
               ORDER BY message.origin, message.finished_at, message.id),
             sorted AS (
-              INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
+              INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups, last_receives)
               SELECT :id, min(number), array_agg(replays ORDER BY number), array_agg(finished_at ORDER BY number),
                      array_agg(id ORDER BY number), array_agg(sequence ORDER BY number),
-                     array_agg(origin ORDER BY number)
+                     array_agg(origin ORDER BY number), array_agg(0::int8) AS last_receives
               FROM (SELECT *, row_number() OVER (ORDER BY sequence, id) - 1 AS number
                     FROM original WHERE replays <> ${stillWaiting}) AS numbered
               GROUP BY number / ${perRow})
@@ -193,13 +187,20 @@ class SelectedMessageRepository {
                 .param("messageId", longs(messages, MessagePosition::id))
                 .param("sequence", longs(messages, MessagePosition::sequence))
                 .param("messageGroup", texts(messages, MessagePosition::messageGroup))
+                .param("lastReceive", longs(messages, MessagePosition::lastReceive))
                 .update();
     }
 
     /** Marks an archived message whose last replay is still in the queue, so that {@link #sortForReplay} skips it. */
     static MessagePosition stillWaiting(MessagePosition message) {
         return new MessagePosition(
-                STILL_WAITING, message.visibleAt(), message.id(), message.sequence(), message.messageGroup(), true);
+                STILL_WAITING,
+                message.visibleAt(),
+                message.id(),
+                message.sequence(),
+                message.messageGroup(),
+                true,
+                MessagePosition.NO_RECEIVE);
     }
 
     Sorted sortForReplay(String taskId) {
@@ -217,16 +218,24 @@ class SelectedMessageRepository {
     List<MessagePosition> next(String taskId, long remaining, int limit) {
         long stored =
                 jdbc.sql(COUNT).param("id", taskId).query(Long.class).optional().orElse(0L);
+        return after(taskId, false, stored - remaining, limit);
+    }
+
+    /** @param passed the number of messages to leave out at the beginning */
+    List<MessagePosition> after(String taskId, boolean archived, long passed, int limit) {
         return jdbc.sql(NEXT)
                 .param("id", taskId)
-                .param("passed", stored - remaining)
+                .param("passed", passed)
                 .param("limit", limit)
                 .query((row, n) -> new MessagePosition(
                         row.getInt("bucket"),
                         row.getLong("visible_at"),
                         row.getLong("id"),
                         row.getLong("sequence"),
-                        row.getString("message_group")))
+                        row.getString("message_group"),
+                        archived,
+                        Objects.requireNonNullElse(
+                                row.getObject("last_receive", Long.class), SelectedMessageLocker.NOT_RECORDED)))
                 .list();
     }
 
@@ -285,15 +294,22 @@ class SelectedMessageRepository {
     }
 
     /**
-     * Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that
-     * were there.
+     * Moves dead letters back to the group that they come from, as new messages, and returns their ids.
+     *
+     * @param visibleBy leaves out those that are hidden until after this time
      */
     Set<Long> returnToConsumerGroup(
-            Queue queue, int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
+            Queue queue,
+            int consumerGroupId,
+            int targetConsumerGroupId,
+            List<MessagePosition> seen,
+            long visibleBy,
+            long now) {
         return ids(standard(
                 sql(RETURN_TO_GROUP, queue, seen)
                         .param("sourceConsumerGroupId", consumerGroupId)
                         .param("targetConsumerGroupId", targetConsumerGroupId)
+                        .param("visibleBy", visibleBy)
                         .param("now", now),
                 consumerGroupId,
                 seen));
@@ -316,8 +332,7 @@ class SelectedMessageRepository {
     private static StatementSpec fifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
         return change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
                 .param("messageGroup", texts(seen, MessagePosition::messageGroup))
-                .param("sequence", longs(seen, MessagePosition::sequence))
-                .param("visibleAt", longs(seen, MessagePosition::visibleAt));
+                .param("sequence", longs(seen, MessagePosition::sequence));
     }
 
     private Set<Long> changeFifo(
@@ -325,7 +340,6 @@ class SelectedMessageRepository {
         List<MessageGroupKey> keys = seen.stream()
                 .map(message -> new MessageGroupKey(queue.id(), consumerGroupId, message.messageGroup()))
                 .toList();
-        groups.lock(keys);
         Set<Long> changed = new HashSet<>(change.get());
         groups.updateHeads(keys, now);
         return changed;

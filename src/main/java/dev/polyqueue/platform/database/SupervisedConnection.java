@@ -44,6 +44,7 @@ final class SupervisedConnection implements InvocationHandler {
     private final Consumer<SupervisedConnection> onClose;
     private final boolean transactionRequired;
     private boolean settingsSent;
+    private boolean readsSnapshot;
 
     /** The running call's deadline, in terms of {@link System#nanoTime}; null between calls. */
     private volatile @Nullable Long deadline;
@@ -100,6 +101,13 @@ final class SupervisedConnection implements InvocationHandler {
             case "equals" -> proxy == arguments[0];
             case "hashCode" -> System.identityHashCode(proxy);
             case "prepareStatement", "prepareCall", "createStatement" -> statement(method, arguments);
+            // The driver would change the session, which a connection pooler passes to other clients
+            case "setTransactionIsolation" -> {
+                readsSnapshot = (int) arguments[0] == Connection.TRANSACTION_REPEATABLE_READ;
+                yield null;
+            }
+            case "getTransactionIsolation" ->
+                readsSnapshot ? Connection.TRANSACTION_REPEATABLE_READ : Connection.TRANSACTION_READ_COMMITTED;
             case "commit" -> {
                 if (settingsSent) {
                     beforeCommit();
@@ -155,16 +163,20 @@ final class SupervisedConnection implements InvocationHandler {
             throw new IllegalTransactionStateException("Statements must run in a transaction");
         }
         if (inTransaction && !settingsSent && method.getName().equals("prepareStatement") && arguments.length == 1) {
-            Statement both = target.prepareStatement(settings.sql() + ";\n" + arguments[0]);
+            Statement both = target.prepareStatement(settingsSql() + ";\n" + arguments[0]);
             return proxy(PreparedStatement.class, new SupervisedStatement(both, true));
         }
         if (inTransaction && !settingsSent) {
-            try (PreparedStatement alone = target.prepareStatement(settings.sql())) {
+            try (PreparedStatement alone = target.prepareStatement(settingsSql())) {
                 executeWithSettings(alone, settings.statementTimeout());
             }
         }
         Statement statement = (Statement) Objects.requireNonNull(forward(target, method, arguments));
         return proxy(method.getReturnType(), new SupervisedStatement(statement, false));
+    }
+
+    private String settingsSql() {
+        return readsSnapshot ? settings.snapshotSql() : settings.sql();
     }
 
     /** Leaves the statement at the last result of the settings. */

@@ -19,6 +19,7 @@ final class TransactionSettings {
 
     // A statement must see the rows that were committed while the previous statement waited for a lock.
     private static final String ISOLATION = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
+    private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ";
     private static final String SELECT = """
             SELECT set_config('statement_timeout', ?, true),
               CASE WHEN current_setting('transaction_timeout', true) <> '0' THEN set_config('transaction_timeout', '0', true) END,
@@ -147,6 +148,11 @@ final class TransactionSettings {
     /** The SQL that applies the settings. Its only parameter is the statement timeout in milliseconds, as a string. */
     String sql() {
         return sql;
+    }
+
+    /** Like {@link #sql}, for a transaction that reads from one snapshot. */
+    String snapshotSql() {
+        return sql.replace(ISOLATION, SNAPSHOT);
     }
 
     /**

@@ -32,8 +32,16 @@ class ActionScopeBrowserIT {
         pages.seeRows(50);
         pages.see(By.cssSelector("thead .choice input")).click();
         pages.press("Select all matches");
-        List<String> received =
-                client.receive(queue, 5).stream().map(Message::body).toList();
+        pages.download("Export"); // waits until the server has recorded the selection
+        pages.seeText("Exported 60 messages.");
+        List<String> received = client
+                .sqs
+                .receiveMessage(request ->
+                        request.queueUrl(queue).maxNumberOfMessages(5).visibilityTimeout(0))
+                .messages()
+                .stream()
+                .map(Message::body)
+                .toList();
         pages.see(By.xpath("//tbody/tr[not(%s)]//input"
                         .formatted(String.join(
                                 " or ",
@@ -44,8 +52,18 @@ class ActionScopeBrowserIT {
         String unticked = pages.texts("tbody tr:not(.chosen) a.row").get(0);
         client.send(queue, "late order");
 
+        PageRequests requests = new PageRequests(pages);
+        requests.fail("/export");
+        pages.press("Export");
+        pages.seeText("“Export” failed.");
+        requests.recover();
+        pages.press("Export");
+        pages.seeText("Exported 54 of 59 messages.");
         pages.press("Delete");
         pages.seeText("Delete 54 messages?");
+        pages.seeText("1 new");
+        pages.seeNoText("late order");
+        pages.picture("delete-selection");
         pages.press("Delete");
 
         pages.seeText("Deleted 54 messages. Skipped 5");
@@ -65,13 +83,13 @@ class ActionScopeBrowserIT {
 
         deleteAllMatches("?value=order");
         pages.seeText("Delete 10 messages?");
-        pages.seeText("60 messages are in flight, and are left to their consumers.");
+        pages.seeText("60 messages will be skipped, because they are in flight");
         pages.press("Delete");
         pages.seeText("Deleted 10 messages. Skipped 60");
 
         deleteAllMatches("?state=inFlight");
         pages.seeText("Delete 60 messages?");
-        pages.seeNoText("left to their consumers");
+        pages.seeNoText("will be skipped");
         pages.press("Delete");
         pages.seeText("Deleted 60 messages.");
         assertThat(client.bodies("orders")).isEmpty();
@@ -126,17 +144,51 @@ class ActionScopeBrowserIT {
     @Test
     void skipNamesTheBatchThatBlocksAGroupAndFreesIt() {
         String queue = client.createFifoQueue("orders.fifo", "a1", "a2", "a3", "a4");
-        client.receive(queue, 3);
+        Message first = client.receive(queue, 3).getFirst();
         pages.open(client.pathOf("orders.fifo") + "?view=message-groups");
 
         pages.press("Skip");
         pages.seeText("Skip a batch of 3 messages in Ada?");
         pages.seeTexts("dialog li", "a1", "a2", "a3");
         pages.picture("skip-batch");
+        hide(queue, first, 700);
         pages.press("Skip");
 
         pages.seeText("Deleted 3 messages.");
         assertThat(client.receive(queue, 10)).extracting(Message::body).containsExactly("a4");
+    }
+
+    private void hide(String queue, Message message, int seconds) {
+        client.sqs.changeMessageVisibility(request ->
+                request.queueUrl(queue).receiptHandle(message.receiptHandle()).visibilityTimeout(seconds));
+    }
+
+    @Test
+    void aMessageThatIsBeingRetriedIsSkippedAloneAndDeletedFromItsPanel() {
+        String queue = client.createFifoQueue("orders.fifo", "poison", "a", "b");
+        hide(queue, client.receive(queue, 3).getFirst(), 0);
+        pages.open(client.pathOf("orders.fifo") + "?view=message-groups");
+        pages.press("Skip");
+        pages.seeTexts("dialog li", "poison");
+        assertThat(client.receive(queue, 1)).extracting(Message::body).containsExactly("poison");
+        pages.press("Skip");
+        pages.seeText("Deleted 1 message.");
+
+        pages.open(client.pathOf("orders.fifo"));
+        pages.see(By.linkText("b")).click();
+        pages.press("Release");
+        pages.seeText("All messages in flight in a message group are released together.");
+        pages.picture("release-batch");
+        pages.press("Release");
+        pages.seeText("Released 1 message.");
+
+        pages.press("Delete");
+        pages.seeText("A consumer may be working on it.");
+        pages.picture("delete-named");
+        assertThat(client.receive(queue, 10)).extracting(Message::body).containsExactly("a", "b");
+        pages.press("Delete");
+        pages.seeText("Deleted 1 message.");
+        assertThat(client.bodies("orders.fifo")).containsExactly("a");
     }
 
     @Test

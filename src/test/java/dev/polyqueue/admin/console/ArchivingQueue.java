@@ -15,6 +15,8 @@ import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.TestServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -57,21 +59,58 @@ final class ArchivingQueue implements AutoCloseable {
         }
     }
 
-    /** A received message, and how to delete it. */
-    record Held(String body, Runnable delete) {}
+    /** A received message, how to delete it, and how to set its visibility timeout in seconds. */
+    record Held(String body, Runnable delete, IntConsumer hide) {}
 
     private static final String GROUP = "Ada";
 
     final ConsoleClient client = new ConsoleClient(TestServer.shared());
     private final Kind kind;
-    private final String key;
+    private String key;
     private final @Nullable QueueClient oci;
     private final @Nullable MNSClient mns;
+    private boolean readsDeadLetterGroup;
 
     ArchivingQueue(Kind kind) {
+        this(kind, kind.file);
+    }
+
+    /** Has one dead letter, and stands for its dead-letter queue. In OCI Queue, that is the group orders-dlq. */
+    static ArchivingQueue withDeadLetter(Kind kind, String body) {
+        String file = switch (kind) {
+            case SQS -> withSource(kind, "name: shop, deadLetterQueue: {name: orders, maxReceiveCount: 1}");
+            case SQS_FIFO -> kind.file + """
+
+                        - {name: shop.fifo, FifoQueue: true, ContentBasedDeduplication: true,
+                           deadLetterQueue: {name: orders.fifo, maxReceiveCount: 1}}
+                    """;
+            case OCI, OCI_FIFO -> kind.file.replace("archive: 7d", "deadLetterQueueDeliveryCount: 1");
+            case MNS -> withSource(kind, "name: shop, DlqPolicy: {DeadLetterTargetQueue: orders, MaxReceiveCount: 1}");
+            case MNS_FIFO ->
+                withSource(
+                        kind,
+                        "name: shop, QueueType: fifo, DlqPolicy: {DeadLetterTargetQueue: orders, MaxReceiveCount: 1}");
+        };
+        ArchivingQueue queue = new ArchivingQueue(kind, file);
+        String target = queue.key;
+        queue.key = queue.oci == null ? target.replace("orders", "shop") : target;
+        queue.send(body);
+        queue.receive().getFirst().hide().accept(0);
+        assertThat(queue.receive()).isEmpty();
+        queue.key = target;
+        queue.readsDeadLetterGroup = queue.oci != null;
+        await().until(() -> queue.client.listed("body", queue.path("/messages")), List.of(body)::equals);
+        return queue;
+    }
+
+    private static String withSource(Kind kind, String source) {
+        return kind.file.replace("]}", ", {" + source + "}]}");
+    }
+
+    private ArchivingQueue(Kind kind, String file) {
         String url = TestServer.shared().url();
         this.kind = kind;
-        client.declare(kind.file);
+        client.declare(file);
         client.clock("freeze", "{}");
         key = client.get("/" + (kind == Kind.SQS_FIFO ? "orders.fifo" : "orders"))
                 .get("key")
@@ -82,11 +121,13 @@ final class ArchivingQueue implements AutoCloseable {
 
     /** A path of the console's API, below the queue. */
     String path(String rest) {
-        return "/" + key + rest;
+        return "/" + key + rest + (readsDeadLetterGroup ? (rest.contains("?") ? "&" : "?") + "group=orders-dlq" : "");
     }
 
     private TestQueue ociQueue() {
-        return new TestQueue(oci, client.get(path("")).at("/attributes/id").stringValue());
+        TestQueue queue =
+                new TestQueue(oci, client.get("/" + key).at("/attributes/id").stringValue());
+        return readsDeadLetterGroup ? queue.deadLetters() : queue;
     }
 
     private dev.polyqueue.api.mns.conformance.TestQueue mnsQueue() {
@@ -112,13 +153,15 @@ final class ArchivingQueue implements AutoCloseable {
         if (oci != null) {
             TestQueue queue = ociQueue();
             return queue.get(get -> get.limit(10)).stream()
-                    .map(message -> new Held(message.getContent(), () -> queue.delete(message.getReceipt())))
+                    .map(message -> new Held(
+                            message.getContent(),
+                            () -> queue.delete(message.getReceipt()),
+                            seconds -> queue.update(message.getReceipt(), seconds)))
                     .toList();
         }
         if (mns != null) {
             return Stream.ofNullable(mnsQueue().pop())
-                    .map(message -> new Held(
-                            message.getMessageBodyAsRawString(), () -> deleteInMns(message.getReceiptHandle())))
+                    .map(message -> heldInMns(message.getMessageBodyAsRawString(), message.getReceiptHandle()))
                     .toList();
         }
         String url = client.urlOf(key);
@@ -126,8 +169,24 @@ final class ArchivingQueue implements AutoCloseable {
                 .map(message -> new Held(
                         message.body(),
                         () -> client.sqs.deleteMessage(
-                                delete -> delete.queueUrl(url).receiptHandle(message.receiptHandle()))))
+                                delete -> delete.queueUrl(url).receiptHandle(message.receiptHandle())),
+                        seconds -> client.sqs.changeMessageVisibility(change -> change.queueUrl(url)
+                                .receiptHandle(message.receiptHandle())
+                                .visibilityTimeout(seconds))))
                 .toList();
+    }
+
+    /** Each change gives a new handle, and MNS has no timeout below one second. */
+    private Held heldInMns(String body, String firstHandle) {
+        AtomicReference<String> handle = new AtomicReference<>(firstHandle);
+        return new Held(body, () -> deleteInMns(handle.get()), seconds -> {
+            assertThatNoException()
+                    .isThrownBy(() -> handle.set(
+                            mns.getQueueRef(key).changeMessageVisibilityTimeout(handle.get(), Math.max(1, seconds))));
+            if (seconds == 0) {
+                advance("1s");
+            }
+        });
     }
 
     private void deleteInMns(String handle) {
@@ -166,10 +225,14 @@ final class ArchivingQueue implements AutoCloseable {
 
     /** Selects archived messages for a task, and returns the task's path. */
     String select(String action, String query) {
-        JsonNode created =
-                client.post(path("/tasks?state=archived&" + query), "{\"action\":\"" + action + "\",\"start\":false}");
+        return task(action, "state=archived&" + query);
+    }
+
+    /** Creates a task, waits until it has counted its messages, and returns its path. */
+    String task(String action, String query) {
+        JsonNode created = client.post(path("/tasks?" + query), "{\"action\":\"" + action + "\",\"start\":false}");
         assertThat(created.has("id")).as("%s", created).isTrue();
-        String task = path("/tasks/" + created.get("id").stringValue());
+        String task = "/" + key + "/tasks/" + created.get("id").stringValue();
         assertThat(awaitOtherStatus(task, "selecting").get("status").stringValue())
                 .isEqualTo("selected");
         return task;

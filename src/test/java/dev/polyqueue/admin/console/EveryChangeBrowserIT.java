@@ -128,6 +128,12 @@ class EveryChangeBrowserIT {
                     pages.press("Cancel"); // gives the selection up
                     pages.press("Delete");
                 }),
+                walk("select all matches", "Select all", () -> {
+                    client.createQueue("orders");
+                    client.sendMany("orders", 60);
+                    open(client.pathOf("orders"));
+                    pages.see(By.cssSelector("thead .choice input")).click();
+                }),
                 walk("stop a task", "Stop", () -> {
                     createFullQueue("orders");
                     String task = "/orders/tasks/"
@@ -252,7 +258,8 @@ class EveryChangeBrowserIT {
 
             assertThat(requests.writes()).as("after a double press").hasSize(before + 2);
             assertThat(requests.status()).startsWith("2");
-            assertThat(requests.wasReplayed()).as("the retry changed nothing").isTrue();
+            boolean isChange = !button.equals("Select all"); // a second press selects what matches then
+            assertThat(requests.wasReplayed()).as("the retry changed nothing").isEqualTo(isChange);
             assertThat(pages.browser.complaints()).noneMatch(complaint -> complaint.contains("Uncaught"));
             walked.addAll(requests.callers());
             pages.browser.leave();

@@ -253,6 +253,20 @@ class FaithfulCopyIT {
     }
 
     @Test
+    void aDeletedMessageStillShowsItsTraceHeader() {
+        post("/from/messages", "{'body':'gone','systemAttributes':{'AWSTraceHeader':'" + TRACE + "'}}");
+        String key = client.listed("key", "/from/messages").getFirst();
+        client.change("POST", "/from/actions", "{'action':'delete','messages':['" + key + "']}");
+
+        assertThat(client.get("/from/messages/" + key).at("/state").stringValue())
+                .isEqualTo("gone");
+        assertThat(client.get("/from/messages/" + key)
+                        .at("/systemAttributes/AWSTraceHeader")
+                        .asString(""))
+                .isEqualTo(TRACE);
+    }
+
+    @Test
     void anImportAndAReplacementKeepTheTraceHeader() {
         post("/from/messages", "{'body':'wrong','systemAttributes':{'AWSTraceHeader':'" + TRACE + "','SenderId':'1'}}");
         post("/from/messages/" + client.listed("key", "/from/messages").get(0) + "/replace", "{'body':'right'}");

@@ -76,7 +76,9 @@ class ResendBrowserIT {
                                 .build())));
         openMessage("orders");
         edit();
-        client.sqs.purgeQueue(request -> request.queueUrl(queue));
+        String receipt = client.receive(queue, 1).getFirst().receiptHandle();
+        client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(receipt));
+        pages.seeText("The original was deleted.");
 
         pages.field("Body").sendKeys(Keys.chord(Keys.CONTROL, Keys.HOME), "zero\n", Keys.DOWN, "2 ");
         pages.field("Attribute 1 value").sendKeys("!");
@@ -87,6 +89,29 @@ class ResendBrowserIT {
         assertThat(copy.body()).isEqualTo("zero\r\none\r\n2 two\nthree\rfour");
         assertThat(copy.messageAttributes().get("stack").stringValue()).isEqualTo("at a\r\nat b!");
         assertThat(copy.attributesAsStrings()).containsEntry("AWSTraceHeader", trace);
+    }
+
+    @Test
+    void anOriginalThatWasReceivedMeanwhileIsReplacedAfterAQuestion() {
+        client.createDeadLetters("orders", "failed", "wrong");
+        openMessage("failed");
+        edit();
+        pages.fill("Body", "right");
+        client.sqs.receiveMessage(
+                request -> request.queueUrl(client.urlOf("failed")).visibilityTimeout(0));
+
+        pages.press("Send");
+        pages.seeText("Replace the original anyway?");
+        pages.picture("resend-received");
+        pages.press("Cancel");
+        pages.seeText("so nothing was sent");
+        pages.press("Send");
+        pages.seeText("Replace the original anyway?");
+        pages.press("Replace");
+
+        pages.seeText("The original was deleted.");
+        assertThat(client.bodies("orders")).containsExactly("right");
+        assertThat(client.bodies("failed")).isEmpty();
     }
 
     @Test
@@ -168,7 +193,7 @@ class ResendBrowserIT {
 
         String file = pages.download("Export");
 
-        pages.seeText("Exported 1 of 4 messages. The others had left the queue.");
+        pages.seeText("Exported 1 of 4 messages. The others had been received, moved or deleted.");
         assertThat(file.lines()).hasSize(1);
     }
 }

@@ -26,11 +26,10 @@ class TaskScopeIT {
         client.clock("advance", "{\"by\":\"1s\"}");
     }
 
-    private String look() {
-        tick();
-        String now = client.get("/q/messages").at("/now").stringValue();
-        tick();
-        return now;
+    private String look(String query) {
+        String id = client.post("/q/selections?" + query, "").at("/id").stringValue();
+        await().until(() -> client.get("/q/selections/" + id).at("/status").stringValue(), "selected"::equals);
+        return "selection=" + id;
     }
 
     private String receive() {
@@ -66,14 +65,15 @@ class TaskScopeIT {
     void whatWasSentOrReceivedAfterTheListIsLeftAlone() {
         client.send(queue, "a", "b", "c");
         String first = receive();
-        String seen = look();
+        String seen = look("");
+        String inFlight = look("state=inFlight");
         String held = receive();
         client.send(queue, "later");
         tick();
 
-        assertThat(run("delete", "asOf=" + seen)).containsExactly(1, 2);
+        assertThat(run("delete", seen)).containsExactly(1, 2);
         assertThat(client.listed("body", "/q/messages")).containsExactlyInAnyOrder(first, held, "later");
-        assertThat(run("delete", "state=inFlight&asOf=" + seen)).containsExactly(1, 1);
+        assertThat(run("delete", inFlight)).containsExactly(1, 0);
         assertThat(client.listed("body", "/q/messages")).containsExactlyInAnyOrder(held, "later");
     }
 
@@ -81,10 +81,10 @@ class TaskScopeIT {
     void aTaskWhoseMatchesAreAllInFlightChangesNothing() {
         client.send(queue, "a");
         receive();
-        String seen = look();
+        String seen = look("");
 
-        assertThat(run("redrive", "asOf=" + seen)).containsExactly(0, 1);
-        assertThat(run("delete", "asOf=" + seen)).containsExactly(0, 1);
+        assertThat(run("redrive", seen)).containsExactly(0, 1);
+        assertThat(run("delete", seen)).containsExactly(0, 1);
         assertThat(client.listed("body", "/q/messages?state=inFlight")).containsExactly("a");
     }
 
@@ -95,7 +95,7 @@ class TaskScopeIT {
         }
         String held = receive();
 
-        assertThat(run("delete", "asOf=" + look())).containsExactly(1099, 1);
+        assertThat(run("delete", look(""))).containsExactly(1099, 1);
         assertThat(client.listed("body", "/q/messages")).containsExactly(held);
     }
 
@@ -103,10 +103,10 @@ class TaskScopeIT {
     void aReleaseLeavesWhatWasReceivedAfterTheList() {
         client.send(queue, "a", "b");
         String first = receive();
-        String seen = look();
+        String seen = look("");
         receive();
 
-        assertThat(run("release", "asOf=" + seen)).containsExactly(1, 1);
+        assertThat(run("release", seen)).containsExactly(1, 1);
         assertThat(client.listed("body", "/q/messages?state=visible")).containsExactly(first);
     }
 
@@ -115,13 +115,13 @@ class TaskScopeIT {
         String source = client.createQueueWithDeadLetters("source", "q");
         client.send(source, "late");
         client.send(queue, "seen");
-        String seen = look();
+        String seen = look("");
         await().untilAsserted(() -> {
             client.sqs.receiveMessage(request -> request.queueUrl(source).visibilityTimeout(0));
             assertThat(client.listed("body", "/q/messages")).hasSize(2);
         });
 
-        assertThat(run("delete", "asOf=" + seen)).containsExactly(1, 0);
+        assertThat(run("delete", seen)).containsExactly(1, 0);
         assertThat(client.listed("body", "/q/messages")).containsExactly("late");
     }
 

@@ -28,7 +28,8 @@ class MigrationChecksumsTest {
             Map.entry("V7__attempts.sql", "d6cc6c60"),
             Map.entry("V8__pause.sql", "41d4405a"),
             Map.entry("V9__archive.sql", "41024001"),
-            Map.entry("V10__idempotency_key.sql", "a276011a"));
+            Map.entry("V10__idempotency_key.sql", "a276011a"),
+            Map.entry("V11__selection.sql", "e910288f"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -198,7 +198,7 @@ public record ConsoleMessageFilter(
     }
 
     /** Ignoring a mistyped ID would let a task delete the message that was to be spared. */
-    private static Set<Long> excluded(String messageIds, QueueAdminAdapter api) {
+    public static Set<Long> excluded(String messageIds, QueueAdminAdapter api) {
         Set<Long> excluded = new HashSet<>();
         for (String messageId : StringUtils.tokenizeToStringArray(messageIds, ",")) {
             List<Long> ids = api.idsOf(messageId);

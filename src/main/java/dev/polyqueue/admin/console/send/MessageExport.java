@@ -2,27 +2,28 @@ package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
-import dev.polyqueue.engine.message.search.MessagePosition;
-import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.transaction.FailureLog;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Produces the chunks of an export file, with one JSON message per line and no message twice. */
 final class MessageExport {
 
-    /** Reads the messages after a position, or the first ones. */
+    /** Reads the next messages. */
     @FunctionalInterface
     interface Source {
-        SearchPage next(@Nullable MessagePosition after);
+        Step next();
     }
+
+    record Step(List<FoundMessage> messages, boolean isLast) {}
 
     private static final FailureLog failures = new FailureLog(MessageExport.class);
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -31,7 +32,6 @@ final class MessageExport {
     private final Predicate<Message> isWanted;
     private final Function<FoundMessage, ExportedMessage> converter;
     private final Set<Long> written = new HashSet<>();
-    private @Nullable MessagePosition position;
     private boolean finished;
 
     MessageExport(Source source, Predicate<Message> isWanted, Function<FoundMessage, ExportedMessage> converter) {
@@ -42,10 +42,10 @@ final class MessageExport {
 
     /** Returns the next chunk, which may have no lines. Returns an empty optional at the end of the file. */
     Optional<byte[]> nextChunk() {
-        return finished ? Optional.empty() : lines(source.next(position));
+        return finished ? Optional.empty() : lines(source.next());
     }
 
-    private Optional<byte[]> lines(SearchPage step) {
+    private Optional<byte[]> lines(Step step) {
         StringBuilder lines = new StringBuilder();
         for (FoundMessage found : step.messages()) {
             // Only a message that moves can be read twice
@@ -55,8 +55,7 @@ final class MessageExport {
                 lines.append(JSON.writeValueAsString(converter.apply(found))).append('\n');
             }
         }
-        position = step.end();
-        finished = position == null;
+        finished = step.isLast();
         return Optional.of(lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -68,10 +67,14 @@ final class MessageExport {
         if (finished) {
             return Optional.empty();
         }
-        failures.log(cause, "An export failed");
         finished = true;
-        String line = JSON.writeValueAsString(Map.of(
-                "error", "This file is incomplete because the database did not respond. Export the messages again"));
+        String reason = "its selection has expired";
+        if (!(cause instanceof InvalidRequestException)) {
+            failures.log(cause, "An export failed");
+            reason = "the database did not respond";
+        }
+        String line = JSON.writeValueAsString(
+                Map.of("error", "This file is incomplete because " + reason + ". Export the messages again"));
         return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

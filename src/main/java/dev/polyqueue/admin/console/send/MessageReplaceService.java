@@ -18,6 +18,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 /**
@@ -43,7 +44,12 @@ class MessageReplaceService {
     }
 
     Replacement replace(
-            QueueReference reference, String key, @Nullable String group, boolean toSource, OutgoingMessage message) {
+            QueueReference reference,
+            String key,
+            @Nullable String group,
+            boolean toSource,
+            boolean evenIfReceived,
+            OutgoingMessage message) {
         MessagePosition position = MessageKeys.parse(key);
         if (position.archived()) {
             throw new InvalidRequestException("An archived message cannot be replaced. Replay it, or send a new one");
@@ -51,9 +57,14 @@ class MessageReplaceService {
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         FoundMessage original = search.find(queue, chosen, position, false)
-                .filter(found -> found.position().equals(position))
                 .orElseThrow(() -> InvalidRequestException.conflict(
-                        "The message has since been received, moved or deleted, so nothing was sent"));
+                        "The message has since been moved or deleted, so nothing was sent"));
+        if (!evenIfReceived && original.position().lastReceive() != position.lastReceive()) {
+            throw InvalidRequestException.refused(
+                    HttpStatus.CONFLICT.value(),
+                    "OriginalReceived",
+                    "The message has since been received, so nothing was sent");
+        }
         QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
         String recipient = destination.equals(queue.key()) ? chosen.name() : ConsumerGroup.PRIMARY;
         SendResult sent = sender.send(
@@ -63,7 +74,9 @@ class MessageReplaceService {
                                 original.message().attributes().system())))
                 .get(0);
         return new Replacement(
-                sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.KEPT);
+                sent,
+                destination.name(),
+                sent.stored() ? delete(queue, chosen, original.position(), evenIfReceived) : Original.KEPT);
     }
 
     private static QueueKey source(Queue queue, ConsumerGroup consumerGroup, FoundMessage message) {
@@ -74,9 +87,9 @@ class MessageReplaceService {
         return source == null ? queue.key() : queue.key().sibling(source);
     }
 
-    private Original delete(Queue queue, ConsumerGroup consumerGroup, MessagePosition message) {
+    private Original delete(Queue queue, ConsumerGroup consumerGroup, MessagePosition message, boolean evenIfReceived) {
         try {
-            return tasks.apply(queue, consumerGroup, BulkAction.DELETE, List.of(message))
+            return tasks.apply(queue, consumerGroup, BulkAction.DELETE, List.of(message), evenIfReceived)
                                     .done()
                             > 0
                     ? Original.DELETED

@@ -36,6 +36,7 @@ class ReplaceController {
      * @param key the {@code key} of a message from {@code listMessages}
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      * @param toSource whether to send the new message to the queue that the original was dead-lettered from
+     * @param evenIfReceived whether to replace the original although it was received after its key was listed
      */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
@@ -44,7 +45,8 @@ class ReplaceController {
             @PathVariable("message") String key,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "false") boolean toSource,
+            @RequestParam(defaultValue = "false") boolean evenIfReceived,
             @RequestBody OutgoingMessage message) {
-        return replacer.replace(reference, key, group, toSource, message);
+        return replacer.replace(reference, key, group, toSource, evenIfReceived, message);
     }
 }

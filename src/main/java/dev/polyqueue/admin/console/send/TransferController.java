@@ -66,12 +66,13 @@ class TransferController {
     /**
      * Downloads messages as a file. Selects messages the same way as {@code listMessages}, and includes their bodies.
      * They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to
-     * 10,000. A message that is received during the export is still included exactly once.
-     * If the database stops responding,
-     * the last line contains an {@code error} field.
+     * 10,000. A message that is received during the export is still included exactly once. With
+     * {@code messages} or {@code selection}, those that were received since they were selected are skipped, as in other
+     * actions. If the database stops responding, the last line contains an {@code error} field.
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      * @param messages the {@code key} of each message to download, separated by commas. Default: all matching messages
+     * @param selection the {@code id} from {@code createSelection}, in place of filters
      */
     @GetMapping("/export")
     void exportMessages(
@@ -79,11 +80,12 @@ class TransferController {
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String messages,
+            @RequestParam(required = false) @Nullable String selection,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
         Queue queue = catalog.find(reference);
-        MessageExport export = exports.export(queue, group, parameters, messages);
+        MessageExport export = exports.export(queue, group, parameters, messages, selection);
         Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
         response.setContentType(LINES);
         response.setHeader(

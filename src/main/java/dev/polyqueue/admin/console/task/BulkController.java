@@ -37,8 +37,9 @@ class BulkController {
 
     /**
      * Deletes, releases, redrives or replays the selected messages. Messages that were received, moved or deleted since
-     * {@code listMessages} are skipped. Redriven messages return to the queue that they were dead-lettered from, as
-     * new messages.
+     * {@code listMessages} are skipped. A visibility change is no receive. Redriven messages return to the queue that
+     * they were dead-lettered from, as new messages. In a FIFO queue, a message in flight is released with all others
+     * of its message group, or not at all.
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      */
@@ -55,17 +56,17 @@ class BulkController {
     }
 
     /**
-     * Deletes, releases, redrives or replays all matching messages. Selects them like {@code listMessages}, and
-     * then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are
-     * messages in flight, unless you release them or select them with {@code state=inFlight}. They count as
+     * Deletes, releases, redrives or replays all matching messages. Selects those that match now, like
+     * {@code listMessages}, and then changes them in the background. Messages that are received, moved or deleted in
+     * between are skipped. So are messages in flight, unless you release them or select them with
+     * {@code state=inFlight}. They count as
      * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
      *
      * <p>A replay sends archived messages to their own consumer group again, as new messages, in the order in which
      * they were first sent. A message and its archived replays count as one. It is skipped while its last replay is
      * still in the queue. Messages that were removed in the console need {@code outcome=removed}.
      *
-     * @param asOf the {@code now} of the list that you looked at. Messages that arrived or were received later are left
-     *     alone
+     * @param selection the {@code id} from {@code createSelection}, in place of filters
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      */
     @PostMapping("/tasks")
@@ -74,10 +75,10 @@ class BulkController {
             QueueReference reference,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
-            @RequestParam(required = false) @Nullable String asOf,
+            @RequestParam(required = false) @Nullable String selection,
             @RequestBody @Valid TaskRequest request,
             HttpServletRequest http) {
-        return tasks.create(reference, parameters, group, asOf, request, AuditLog.caller(http));
+        return tasks.create(reference, parameters, group, selection, request, AuditLog.caller(http));
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
-import dev.polyqueue.admin.console.message.MessageKeys;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -31,6 +31,7 @@ class ConsoleTaskService {
     private final QueueCatalog catalog;
     private final BulkTaskService tasks;
     private final TaskMessageSelector selector;
+    private final SelectionService selections;
     private final ClockRegistry clocks;
     private final DeadLetterCauseFinder causes;
 
@@ -38,56 +39,61 @@ class ConsoleTaskService {
             QueueCatalog catalog,
             BulkTaskService tasks,
             TaskMessageSelector selector,
+            SelectionService selections,
             ClockRegistry clocks,
             DeadLetterCauseFinder causes) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
+        this.selections = selections;
         this.clocks = clocks;
         this.causes = causes;
     }
 
     BulkResult apply(QueueReference reference, @Nullable String group, ActionRequest request) {
-        List<MessagePosition> positions =
-                request.messages().stream().map(MessageKeys::parse).distinct().toList();
-        boolean archived = positions.getFirst().archived();
-        if (positions.stream().anyMatch(position -> position.archived() != archived)) {
-            throw new InvalidRequestException("Either all of the messages must be archived, or none");
-        }
-        BulkAction action = request.action().toBulkAction(archived);
+        List<MessagePosition> positions = SelectionService.parse(request.messages());
+        BulkAction action = request.action().toBulkAction(positions.getFirst().archived());
         if (action == BulkAction.REPLAY) {
             positions = positions.stream()
                     .sorted(Comparator.comparingLong(MessagePosition::sequence))
                     .toList();
         }
         Queue queue = catalog.findToChange(reference);
-        return tasks.apply(queue, catalog.consumerGroup(queue, group), action, positions);
+        return tasks.apply(
+                queue,
+                catalog.consumerGroup(queue, group),
+                action,
+                positions,
+                Boolean.TRUE.equals(request.evenIfReceived()));
     }
 
     TaskView create(
             QueueReference reference,
             Map<String, String> parameters,
             @Nullable String group,
-            @Nullable String asOf,
+            @Nullable String selectionId,
             TaskRequest request,
             String caller) {
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
-        Map<String, String> criteria = new HashMap<>(parameters);
-        criteria.remove("asOf");
+        BulkTask selection = selectionId == null ? null : selections.findToUse(queue, chosen, selectionId, parameters);
+        Map<String, String> criteria = new HashMap<>(selection == null ? Map.of() : selection.filter());
+        criteria.putAll(parameters);
+        criteria.remove("selection");
         ConsoleMessageFilter filter = causes.filter(criteria, queue, chosen);
         BulkAction action = request.action().toBulkAction(filter.isOfArchive());
-        TaskScope scope = new TaskScope(
-                action,
-                chosen.isDeadLetterGroup(),
-                filter.criteria().state(),
-                filter.criteria().archive().outcome(),
-                ConsoleMessageFilter.time("asOf", asOf, TaskScope.NOT_SEEN),
-                clocks.now(queue.account()));
-        BulkTask task = tasks.create(
-                queue, chosen, action, request.perSecond(), catalog.origin(caller, queue, chosen, parameters));
-        selector.begin(task, queue, chosen, filter, scope, !Boolean.FALSE.equals(request.start()));
-        return view(task);
+        String origin = catalog.origin(caller, queue, chosen, criteria);
+        Supplier<BulkTask> create = () -> tasks.create(queue, chosen, action, request.perSecond(), origin);
+        boolean start = !Boolean.FALSE.equals(request.start());
+        return view(
+                selection == null
+                        ? selector.search(create, queue, chosen, filter, start)
+                        : selector.copy(
+                                create,
+                                queue,
+                                selections.read(queue, chosen, selection, parameters),
+                                filter.criteria(),
+                                start));
     }
 
     TaskView show(QueueReference reference, String id) {
@@ -110,7 +116,8 @@ class ConsoleTaskService {
 
     private BulkTask find(Queue queue, String id) {
         return tasks.find(id)
-                .filter(task -> task.queue().equals(queue.key()))
+                .filter(task ->
+                        task.action() != BulkAction.SELECT && task.queue().equals(queue.key()))
                 .orElseThrow(() -> InvalidRequestException.notFound("The queue has no task " + id));
     }
 

@@ -2,19 +2,30 @@ package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.task.TaskScope.Verdict;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
-import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageScanService;
+import dev.polyqueue.engine.message.search.Reread;
+import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
-import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,76 +33,132 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.stereotype.Component;
 
-/** Adds all messages that match a filter to a bulk task, in the background. */
+/** Adds messages to a bulk task, in the background: all that match a filter, or those of a selection. */
 @Component
 @ConditionalOnConsole
 final class TaskMessageSelector {
 
     private static final Logger log = LoggerFactory.getLogger(TaskMessageSelector.class);
 
-    private static final int MAX_PER_STEP = 1_000;
+    /** Each can hold two database connections. */
+    private static final int MAX_RUNNING = 4;
+
+    /** Passes on all messages, and returns false if the sink has stopped it. */
+    @FunctionalInterface
+    private interface Source {
+        boolean feed(Sink sink);
+    }
+
+    @FunctionalInterface
+    private interface Sink {
+        /** Returns false if the task was cancelled. */
+        boolean add(List<FoundMessage> messages, int skipped, long now);
+    }
 
     private final BulkTaskService tasks;
-    private final MessageSearchService search;
+    private final MessageScanService scanner;
     private final ClockRegistry clocks;
     private final Executor executor;
+    private final Duration maxWait;
+    private final Semaphore turns = new Semaphore(MAX_RUNNING, true);
 
     TaskMessageSelector(
             BulkTaskService tasks,
-            MessageSearchService search,
+            MessageScanService scanner,
             ClockRegistry clocks,
+            DatabaseTimeouts timeouts,
             @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
         this.tasks = tasks;
-        this.search = search;
+        this.scanner = scanner;
         this.clocks = clocks;
+        this.maxWait = timeouts.request();
         this.executor = executor;
     }
 
-    /** @param start whether to start the task once all messages are selected */
-    void begin(
-            BulkTask task,
-            Queue queue,
-            ConsumerGroup consumerGroup,
-            ConsoleMessageFilter filter,
-            TaskScope scope,
-            boolean start) {
-        executor.execute(() -> {
-            try {
-                if (select(task, queue, consumerGroup, filter, scope)) {
-                    tasks.selected(task);
-                    if (start) {
-                        tasks.start(task.id(), null);
-                    }
+    /**
+     * Selects what matches now. Nothing that happens after this method has returned changes the set.
+     *
+     * @param start whether to start the task once all messages are selected
+     * @throws OverloadedException if too many others are selecting
+     */
+    BulkTask search(
+            Supplier<BulkTask> create, Queue queue, ConsumerGroup group, ConsoleMessageFilter filter, boolean start) {
+        SearchCriteria all =
+                filter.withOrder(SearchOrder.FIRST_SENT_FIRST, false).criteria();
+        Predicate<FoundMessage> matches = found -> filter.exact().test(found.message());
+        return begin(
+                create,
+                all,
+                start,
+                sink -> scanner.scan(
+                        queue,
+                        group,
+                        all,
+                        (messages, now) ->
+                                sink.add(messages.stream().filter(matches).toList(), 0, now)));
+    }
+
+    /** Like {@link #search}, for the messages of a selection. Those that were received since count as skipped. */
+    BulkTask copy(
+            Supplier<BulkTask> create, Queue queue, SelectionReader selection, SearchCriteria searched, boolean start) {
+        return begin(create, searched, start, sink -> {
+            while (selection.hasNext()) {
+                Reread step = selection.next(false);
+                if (!sink.add(step.messages(), step.skipped(), clocks.now(queue.account()))) {
+                    return false;
                 }
-            } catch (RuntimeException e) {
-                log.warn(
-                        "Cannot select the messages for a task of {}",
-                        queue.key().name(),
-                        e);
-                tasks.fail(task);
             }
+            return true;
         });
     }
 
-    /** Returns false if the task was cancelled. */
-    private boolean select(
-            BulkTask task, Queue queue, ConsumerGroup consumerGroup, ConsoleMessageFilter filter, TaskScope scope) {
-        ConsoleMessageFilter all = filter.withOrder(SearchOrder.NEWEST_FIRST, false);
-        MessagePosition position = null;
-        do {
-            SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP);
-            long now = clocks.now(queue.account());
-            Map<Verdict, List<MessagePosition>> messages = step.messages().stream()
-                    .filter(found -> filter.exact().test(found.message()))
-                    .collect(Collectors.groupingBy(
-                            found -> scope.verdictOn(found, now),
-                            Collectors.mapping(found -> found.position(), Collectors.toList())));
-            int skipped = messages.getOrDefault(Verdict.SKIP, List.of()).size();
-            if (!tasks.select(task, messages.getOrDefault(Verdict.SELECT, List.of()), skipped)) {
-                return false;
+    private BulkTask begin(Supplier<BulkTask> create, SearchCriteria searched, boolean start, Source source) {
+        CountDownLatch begun = new CountDownLatch(1);
+        try {
+            if (!turns.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new OverloadedException();
             }
-            position = step.end();
-        } while (position != null);
-        return true;
+            BulkTask task;
+            try {
+                task = create.get();
+                TaskScope scope = new TaskScope(task.action(), searched);
+                executor.execute(() -> select(task, scope, start, source, begun));
+            } catch (RuntimeException failure) {
+                turns.release();
+                throw failure;
+            }
+            if (!begun.await(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+                tasks.fail(task);
+            }
+            return task;
+        } catch (InterruptedException interrupted) {
+            throw Futures.stopping();
+        }
+    }
+
+    private void select(BulkTask task, TaskScope scope, boolean start, Source source, CountDownLatch begun) {
+        try {
+            boolean isComplete = source.feed((messages, skipped, now) -> {
+                begun.countDown();
+                Map<Verdict, List<MessagePosition>> sorted = messages.stream()
+                        .collect(Collectors.groupingBy(
+                                found -> scope.verdictOn(found, now),
+                                Collectors.mapping(FoundMessage::position, Collectors.toList())));
+                int spared = sorted.getOrDefault(Verdict.SKIP, List.of()).size();
+                return tasks.select(task, sorted.getOrDefault(Verdict.SELECT, List.of()), skipped + spared);
+            });
+            if (isComplete) {
+                tasks.selected(task);
+                if (start) {
+                    tasks.start(task.id(), null);
+                }
+            }
+        } catch (RuntimeException e) {
+            log.warn("Cannot select the messages for a task of {}", task.queue().name(), e);
+            tasks.fail(task);
+        } finally {
+            begun.countDown();
+            turns.release();
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
 import dev.polyqueue.admin.testtools.history.ReceiveTracker.Late;
+import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
 import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
 import dev.polyqueue.engine.function.EventSourceMapping;
@@ -30,6 +31,7 @@ import dev.polyqueue.engine.topic.PushObserver;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -398,7 +400,15 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     private static LoggedMessage logged(
             long id, long sequence, @Nullable String messageGroup, byte @Nullable [] body, Attributes attributes) {
         String name = messageGroup != null ? messageGroup : attributes.system().getOrDefault(MESSAGE_GROUP, "");
-        return new LoggedMessage(id, sequence, 0, name, body, new Attributes(attributes.user(), Map.of()));
+        return new LoggedMessage(id, sequence, 0, name, body, new Attributes(attributes.user(), trace(attributes)));
+    }
+
+    /** A message that is resent from the history needs these system attributes, and no others. */
+    private static Map<String, String> trace(Attributes attributes) {
+        Map<String, String> trace = new HashMap<>(attributes.system());
+        trace.keySet()
+                .removeIf(name -> !name.equals(OutgoingMessage.AWS_TRACE) && !OutgoingMessage.MNS_TRACE.contains(name));
+        return trace;
     }
 
     private void add(Queue queue, List<LoggedEvent> events) {

@@ -107,7 +107,7 @@ class ArchiveSearchRepository {
                 .optional();
     }
 
-    private static FoundMessage found(ResultSet row, int number) throws SQLException {
+    static FoundMessage found(ResultSet row, int number) throws SQLException {
         FoundMessage stored = MessageSearchRepository.found(row);
         Message message = stored.message();
         ReplayOrigin origin = ReplayOrigin.of(message.id(), message.sequence(), message.attributes());
@@ -117,7 +117,8 @@ class ArchiveSearchRepository {
                 message.id(),
                 message.messageGroup() == null ? origin.id() : origin.sequence(),
                 Long.toString(origin.id()),
-                true);
+                true,
+                MessagePosition.NO_RECEIVE);
         return new FoundMessage(
                 message,
                 position,

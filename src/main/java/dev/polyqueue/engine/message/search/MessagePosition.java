@@ -1,8 +1,11 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.Attempts;
+import dev.polyqueue.engine.message.DeliveryAttempt;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.archive.ArchiveKey;
+import java.util.List;
 
 /**
  * The position of a message when it was found. A receive or a visibility change gives the message a new position.
@@ -15,15 +18,32 @@ import dev.polyqueue.engine.message.archive.ArchiveKey;
  * @param archived whether it is in the archive. Then {@code bucket} is its number of {@link #replays},
  *     {@code visibleAt} is when it finished, and the other two come from its {@code ReplayOrigin}: {@code sequence}
  *     gives the order of sending, and {@code messageGroup} is the ID that it shares with its replays
+ * @param lastReceive tells whether the message has been received since, see {@link #lastReceive(int, Attempts)}
  */
 public record MessagePosition(
-        int bucket, long visibleAt, long id, long sequence, String messageGroup, boolean archived) {
+        int bucket, long visibleAt, long id, long sequence, String messageGroup, boolean archived, long lastReceive) {
+
+    /** The {@code lastReceive} of a message that was never received, and of an archived one. */
+    public static final long NO_RECEIVE = 0;
 
     private static final long BY_ID = -1;
 
-    /** A position in a queue. */
+    /** A position in a queue, of a message that was never received. */
     public MessagePosition(int bucket, long visibleAt, long id, long sequence, String messageGroup) {
-        this(bucket, visibleAt, id, sequence, messageGroup, false);
+        this(bucket, visibleAt, id, sequence, messageGroup, false, NO_RECEIVE);
+    }
+
+    /**
+     * Returns a number that each receive changes, and no visibility change. The receive count alone would not do,
+     * because a message starts afresh when it is redriven, nor would the time, which a frozen clock repeats.
+     */
+    public static long lastReceive(int receiveCount, Attempts attempts) {
+        List<DeliveryAttempt> all = attempts.entries();
+        return receiveCount + (all.isEmpty() ? 0 : all.getLast().receivedAt());
+    }
+
+    public MessagePosition withLastReceive(long other) {
+        return new MessagePosition(bucket, visibleAt, id, sequence, messageGroup, archived, other);
     }
 
     /** How often an archived message had been replayed. */

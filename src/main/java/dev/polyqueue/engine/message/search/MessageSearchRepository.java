@@ -585,14 +585,12 @@ class MessageSearchRepository {
                 sequence,
                 row.getString("source"),
                 Attempts.stored(row.getBytes("attempts")));
-        MessagePosition position =
-                new MessagePosition(bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""));
+        int receiveCount = row.getInt("receive_count");
+        MessagePosition position = new MessagePosition(
+                        bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""))
+                .withLastReceive(MessagePosition.lastReceive(receiveCount, message.attempts()));
         return new FoundMessage(
-                message,
-                position,
-                row.getInt("receive_count"),
-                row.getLong("first_received_at"),
-                row.getLong("body_bytes"));
+                message, position, receiveCount, row.getLong("first_received_at"), row.getLong("body_bytes"));
     }
 
     private static byte[] utf8(String text) {

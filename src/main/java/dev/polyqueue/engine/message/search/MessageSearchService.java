@@ -34,16 +34,19 @@ public class MessageSearchService {
     private final MessageSearchRepository repository;
     private final MessagePresenceRepository presence;
     private final ArchiveSearchRepository archive;
+    private final RereadRepository rereads;
     private final ClockRegistry clocks;
 
     MessageSearchService(
             MessageSearchRepository repository,
             MessagePresenceRepository presence,
             ArchiveSearchRepository archive,
+            RereadRepository rereads,
             ClockRegistry clocks) {
         this.repository = repository;
         this.presence = presence;
         this.archive = archive;
+        this.rereads = rereads;
         this.clocks = clocks;
     }
 
@@ -66,7 +69,17 @@ public class MessageSearchService {
             SearchCriteria criteria,
             @Nullable MessagePosition after,
             int limit) {
-        long now = clocks.now(queue.account());
+        return next(queue, consumerGroup, criteria, after, limit, clocks.now(queue.account()));
+    }
+
+    /** @param now the time on the account's clock that decides the messages' states */
+    public SearchPage next(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            SearchCriteria criteria,
+            @Nullable MessagePosition after,
+            int limit,
+            long now) {
         if (criteria.state() == MessageState.ARCHIVED) {
             Search all = new Search(queue, consumerGroup.id(), criteria, now, Long.MIN_VALUE);
             return page(archive.next(all, consumerGroup.archiveId(), after, MAX_ROWS, limit));
@@ -163,6 +176,16 @@ public class MessageSearchService {
         return position.archived()
                 ? archive.find(queue, consumerGroup.archiveId(), position.archiveKey(), withBody)
                 : repository.find(queue, consumerGroup.id(), position, withBody);
+    }
+
+    /**
+     * Reads selected messages again, unless they have been received since. Stops early if they are large.
+     *
+     * @param positions at least one. Either all are archived, or none
+     */
+    public Reread reread(
+            Queue queue, ConsumerGroup consumerGroup, List<MessagePosition> positions, boolean withBodies) {
+        return rereads.read(queue, consumerGroup, positions, withBodies, clocks.now(queue.account()));
     }
 
     /**

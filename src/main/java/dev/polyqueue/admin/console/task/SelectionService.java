@@ -1,0 +1,126 @@
+package dev.polyqueue.admin.console.task;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
+import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
+import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Records which messages match a search, so that several actions can apply to the same ones. */
+@Service
+@ConditionalOnConsole
+public class SelectionService {
+
+    private static final Set<String> WITH_SELECTION =
+            Set.of("api", "account", "region", "group", "selection", "except");
+
+    private final QueueCatalog catalog;
+    private final BulkTaskService tasks;
+    private final TaskMessageSelector selector;
+    private final DeadLetterCauseFinder causes;
+    private final MessageSearchService search;
+    private final ApiRegistry apis;
+
+    SelectionService(
+            QueueCatalog catalog,
+            BulkTaskService tasks,
+            TaskMessageSelector selector,
+            DeadLetterCauseFinder causes,
+            MessageSearchService search,
+            ApiRegistry apis) {
+        this.catalog = catalog;
+        this.tasks = tasks;
+        this.selector = selector;
+        this.causes = causes;
+        this.search = search;
+        this.apis = apis;
+    }
+
+    SelectionView create(QueueReference reference, Map<String, String> parameters, @Nullable String group) {
+        Queue queue = catalog.find(reference);
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
+        ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
+        return SelectionView.of(selector.search(
+                () -> tasks.createSelection(queue, chosen, Map.copyOf(parameters)), queue, chosen, filter, false));
+    }
+
+    SelectionView show(QueueReference reference, String id) {
+        return SelectionView.of(find(catalog.find(reference), id));
+    }
+
+    private BulkTask find(Queue queue, String id) {
+        return tasks.find(id)
+                .filter(task ->
+                        task.action() == BulkAction.SELECT && task.queue().equals(queue.key()))
+                .orElseThrow(SelectionService::expired);
+    }
+
+    static InvalidRequestException expired() {
+        return InvalidRequestException.notFound("The selection has expired. Select the messages again");
+    }
+
+    /** Finds the selection that a request wants to use. */
+    public BulkTask findToUse(Queue queue, ConsumerGroup group, String id, Map<String, String> parameters) {
+        for (String name : parameters.keySet()) {
+            if (!WITH_SELECTION.contains(name)) {
+                throw new InvalidRequestException("A selection can be combined with except, but not with " + name);
+            }
+        }
+        BulkTask selection = find(queue, id);
+        if (!selection.group().equals(group.name())) {
+            throw new InvalidRequestException("The selection was made with group=" + selection.group());
+        }
+        if (selection.status() != BulkTask.Status.SELECTED) {
+            throw InvalidRequestException.conflict(
+                    selection.status() == BulkTask.Status.SELECTING
+                            ? "The selection is still being recorded"
+                            : "The selection could not be recorded. Select the messages again");
+        }
+        return selection;
+    }
+
+    /** @param parameters those of the request, which may name exceptions */
+    public SelectionReader read(Queue queue, ConsumerGroup group, BulkTask selection, Map<String, String> parameters) {
+        boolean archived = causes.filter(selection.filter(), queue, group).isOfArchive();
+        return new SelectionReader(
+                search,
+                queue,
+                group,
+                selection.selected(),
+                passed -> tasks.read(selection, archived, passed, SelectionReader.MAX_PER_STEP),
+                ConsoleMessageFilter.excluded(parameters.getOrDefault("except", ""), apis.of(queue)));
+    }
+
+    /** Reads the messages with the given keys, in the order of sending. */
+    public SelectionReader read(Queue queue, ConsumerGroup group, List<String> keys) {
+        List<MessagePosition> positions = parse(keys).stream()
+                .sorted(Comparator.comparingLong(MessagePosition::sequence).thenComparingLong(MessagePosition::id))
+                .toList();
+        return new SelectionReader(search, queue, group, positions.size(), _ -> positions, Set.of());
+    }
+
+    static List<MessagePosition> parse(List<String> keys) {
+        List<MessagePosition> positions =
+                keys.stream().map(MessageKeys::parse).distinct().toList();
+        if (positions.stream().map(MessagePosition::archived).distinct().count() > 1) {
+            throw new InvalidRequestException("Either all of the messages must be archived, or none");
+        }
+        return positions;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.polyqueue.engine.bulk;
+
+import dev.polyqueue.engine.bulk.CurrentMessageRepository.Current;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * Decides which of the selected messages an action applies to, and locks them where they are now: those that nobody has
+ * received since their selection, or all if they are {@linkplain Selection#evenIfReceived named}.
+ */
+@Component
+class SelectedMessageLocker {
+
+    /** The {@code lastReceive} in tasks that earlier versions have stored. Any move then counts as a receive. */
+    static final long NOT_RECORDED = -1;
+
+    /** A lock may be only a heartbeat's. Waiting for it in the database could deadlock with the writer. */
+    private static final Duration MAX_WAIT = Duration.ofMillis(500);
+
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    private final CurrentMessageRepository repository;
+    private final MessageGroupRepository messageGroups;
+
+    SelectedMessageLocker(CurrentMessageRepository repository, MessageGroupRepository messageGroups) {
+        this.repository = repository;
+        this.messageGroups = messageGroups;
+    }
+
+    /** Returns the current positions by ID. Those of a FIFO release include the rest of each batch. */
+    Map<Long, MessagePosition> lock(Selection selection, List<MessagePosition> messages, long now) {
+        Map<Long, MessagePosition> selected = byId(messages.stream());
+        List<Current> locked =
+                selection.queue().isFifo() ? lockFifo(selection, selected, now) : lockStandard(selection, selected);
+        return byId(locked.stream().map(Current::position));
+    }
+
+    private static Map<Long, MessagePosition> byId(Stream<MessagePosition> messages) {
+        return messages.collect(Collectors.toMap(MessagePosition::id, message -> message, (first, _) -> first));
+    }
+
+    private List<Current> lockStandard(Selection selection, Map<Long, MessagePosition> selected) {
+        List<Current> locked = new ArrayList<>(repository.lock(selection, selected.values()));
+        Map<Long, MessagePosition> missing = new HashMap<>(selected);
+        locked.forEach(message -> missing.remove(message.id()));
+        Deadline deadline = Deadline.after(MAX_WAIT);
+        while (!missing.isEmpty()) {
+            List<Current> moved = selection.evenIfReceived()
+                    ? repository.search(selection, missing.values())
+                    : meant(selection, selected, repository.follow(selection, missing.values()));
+            missing.clear();
+            moved.forEach(message -> missing.put(message.id(), message.position()));
+            for (Current message : repository.lock(selection, missing.values())) {
+                locked.add(message);
+                missing.remove(message.id());
+            }
+            if (missing.isEmpty() || deadline.hasPassed()) {
+                break;
+            }
+            Deadline.after(PAUSE).await();
+        }
+        return meant(selection, selected, locked);
+    }
+
+    private List<Current> lockFifo(Selection selection, Map<Long, MessagePosition> selected, long now) {
+        Queue queue = selection.queue();
+        // A redrive's destination can be in the same queue, and must be locked at once so that the lock order holds
+        List<ConsumerGroup> owners = selection.action() == BulkAction.REDRIVE
+                ? queue.allConsumerGroups()
+                : List.of(selection.consumerGroup());
+        messageGroups.lock(selected.values().stream()
+                .flatMap(message ->
+                        owners.stream().map(owner -> MessageGroupKey.of(queue, owner, message.messageGroup())))
+                .toList());
+        List<Current> meant = meant(selection, selected, repository.findFifo(selection, selected.values()));
+        return selection.action() == BulkAction.RELEASE ? wholeBatches(selection, selected, meant, now) : meant;
+    }
+
+    /**
+     * Releasing a part of a batch would leave its message group blocked, or break its order. So the others in flight
+     * are released too, or else none, if one of them has been received since.
+     */
+    private List<Current> wholeBatches(
+            Selection selection, Map<Long, MessagePosition> selected, List<Current> meant, long now) {
+        List<Current> inFlight =
+                meant.stream().filter(message -> message.isInFlight(now)).toList();
+        Map<String, Long> latestReceives = inFlight.stream()
+                .collect(Collectors.toMap(SelectedMessageLocker::groupOf, Current::receivedAt, Math::max));
+        Set<Long> meantIds = meant.stream().map(Current::id).collect(Collectors.toSet());
+        List<Current> others =
+                repository
+                        .findReceivedInGroups(
+                                selection,
+                                inFlight.stream().map(Current::position).toList())
+                        .stream()
+                        .filter(other -> other.isInFlight(now) && !meantIds.contains(other.id()))
+                        .toList();
+        Set<String> receivedSince = others.stream()
+                .filter(_ -> !selection.evenIfReceived())
+                .filter(other -> selected.containsKey(other.id())
+                        || other.receivedAt() > latestReceives.getOrDefault(groupOf(other), 0L))
+                .map(SelectedMessageLocker::groupOf)
+                .collect(Collectors.toSet());
+        return Stream.concat(meant.stream(), others.stream())
+                .filter(message -> !receivedSince.contains(groupOf(message)))
+                .toList();
+    }
+
+    private static String groupOf(Current message) {
+        return message.position().messageGroup();
+    }
+
+    private static List<Current> meant(Selection selection, Map<Long, MessagePosition> selected, List<Current> found) {
+        return found.stream()
+                .filter(message -> {
+                    MessagePosition seen = selected.get(message.id());
+                    return seen != null && (selection.evenIfReceived() || !isReceivedSince(message.position(), seen));
+                })
+                .toList();
+    }
+
+    private static boolean isReceivedSince(MessagePosition current, MessagePosition seen) {
+        return seen.lastReceive() == NOT_RECORDED
+                ? current.visibleAt() != seen.visibleAt()
+                : current.lastReceive() != seen.lastReceive();
+    }
+}
