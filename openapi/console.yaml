@@ -3608,6 +3608,11 @@ components:
         groupName:
           type: string
           description: That group's name on the screens
+        groups:
+          type: array
+          description: "That group, or else all of the queue's. Empty in an API without consumer groups"
+          items:
+            $ref: "#/components/schemas/CandidateGroup"
         now:
           type: string
           format: date-time
@@ -3622,11 +3627,28 @@ components:
       - api
       - deadLetters
       - defaultAccount
+      - groups
       - key
       - name
       - now
       - region
       - uniqueName
+    CandidateGroup:
+      type: object
+      description: A consumer group or dead-letter group.
+      properties:
+        group:
+          type: string
+          description: Its key
+        groupName:
+          type: string
+          description: Its name on the screens
+        deadLettersOf:
+          type: string
+          description: The name of its consumer group; absent unless it is a dead-letter group
+      required:
+      - group
+      - groupName
     Candidates:
       type: object
       properties:

@@ -43,7 +43,7 @@ abstract class BulkCommand extends ServerCommand {
     }
 
     Target target(ConsoleApi console) {
-        return queue.findToChange(console, name);
+        return queue.toChange(queue.findGroup(console, name), name);
     }
 
     @Override
@@ -129,7 +129,7 @@ abstract class BulkCommand extends ServerCommand {
 
         @Override
         Target target(ConsoleApi console) {
-            Target target = super.target(console);
+            Target target = queue.findToChange(console, name);
             List<JsonNode> places =
                     target.found().path("deadLetters").valueStream().toList();
             if (places.stream().noneMatch(target::is)) {

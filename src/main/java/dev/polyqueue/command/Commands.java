@@ -68,7 +68,7 @@ public final class Commands {
             LauncherCommand.addAllTo(line);
         }
         SettingOptions.allowIn(line);
-        return line.setExpandAtFiles(false) // a file's name may begin with @
+        int status = line.setExpandAtFiles(false) // a file's name may begin with @
                 .setOut(terminal.out())
                 .setErr(terminal.err())
                 .setParameterExceptionHandler((mistake, all) -> refuse(mistake, terminal))
@@ -80,6 +80,11 @@ public final class Commands {
                     return ExitCode.SOFTWARE;
                 })
                 .execute(arguments.toArray(String[]::new));
+        if (status == ExitCode.OK && terminal.out().checkError()) {
+            terminal.error("The command has run, but cannot write to standard output.");
+            return ExitCode.SOFTWARE;
+        }
+        return status;
     }
 
     private static Object create(String name, Class<?> application, Terminal terminal) {

@@ -1,13 +1,10 @@
 package dev.polyqueue.command;
 
 import dev.polyqueue.command.FilterOptions.Filter;
-import dev.polyqueue.platform.log.PrintableText;
-import java.io.BufferedOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,9 +18,6 @@ final class ExportCommand extends ServerCommand {
 
     /** The server is silent while it searches a long queue for the next match. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-    /** The start of the server's last line after a failure. */
-    private static final String ERROR = "{\"error\":\"";
 
     @Parameters(paramLabel = QueueOptions.LABEL, description = QueueOptions.DESCRIPTION)
     String name = "";
@@ -43,15 +37,16 @@ final class ExportCommand extends ServerCommand {
     @Override
     void run(ConsoleApi console) {
         terminal.interruption().explain("The export has stopped, and is incomplete.");
-        Target target = queue.find(console, name);
+        Target target = queue.findGroup(console, name);
         Filter filter = filters.resolve(target::now, Map.of());
-        OutputStream out = new BufferedOutputStream(terminal.data());
+        ExportFile file = new ExportFile(terminal.data());
         try (ProgressLine progress = new ProgressLine(terminal)) {
             console.download(target.path("/export", filter.parameters()), LineReader.MEDIA_TYPE, TIMEOUT, response -> {
+                terminal.interruption().cleanUpWith(file::endAsIncomplete);
                 try (Reader body = reader(response.getInputStream())) {
-                    copy(new LineReader(body), out, progress);
+                    copy(new LineReader(body), file, progress);
                 } finally {
-                    flush(out);
+                    file.endAsIncomplete();
                 }
                 return written;
             });
@@ -74,35 +69,16 @@ final class ExportCommand extends ServerCommand {
         return new InputStreamReader(unhurried, StandardCharsets.UTF_8);
     }
 
-    private void copy(LineReader lines, OutputStream out, ProgressLine progress) throws IOException {
+    private void copy(LineReader lines, ExportFile file, ProgressLine progress) throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
-            write(out, line); // even the error, so that an import notices it
-            if (line.startsWith(ERROR)) {
-                throw new CommandException(line.substring(ERROR.length()).replace("\"}", ""));
+            file.write(line); // even the error, so that an import notices it
+            if (line.startsWith(ExportFile.ERROR)) {
+                file.end();
+                throw new CommandException(
+                        line.substring(ExportFile.ERROR.length()).replace("\"}", ""));
             }
             progress.show("Exported " + ++written);
         }
-    }
-
-    /** Escapes what JSON allows in a string but a terminal would obey, which leaves the messages the same. */
-    private static void write(OutputStream out, String line) {
-        try {
-            out.write(PrintableText.escape(line).getBytes(StandardCharsets.UTF_8));
-            out.write('\n');
-        } catch (IOException failure) {
-            throw unwritable(failure);
-        }
-    }
-
-    private static void flush(OutputStream out) {
-        try {
-            out.flush();
-        } catch (IOException failure) {
-            throw unwritable(failure);
-        }
-    }
-
-    private static CommandException unwritable(IOException failure) {
-        return new CommandException("Cannot write the export: " + failure.getMessage(), failure);
+        file.end();
     }
 }

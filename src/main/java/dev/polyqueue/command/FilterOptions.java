@@ -1,5 +1,6 @@
 package dev.polyqueue.command;
 
+import dev.polyqueue.command.TimeArgument.OnCalendar;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Option;
 final class FilterOptions {
 
     /** The API's parameters that are no conditions. */
-    private static final Set<String> RESERVED = Set.of("api", "account", "region", "group", "after", "limit");
+    private static final Set<String> RESERVED =
+            Set.of("api", "account", "region", "group", "after", "limit", "field", "order");
 
     @Option(
             names = "--where",
@@ -53,7 +55,7 @@ final class FilterOptions {
         for (String condition : conditions) {
             String[] parts = condition.split("=", 2);
             // The API ignores most empty values, so an unset shell variable would select everything
-            if (parts.length < 2 || (parts[1].isBlank() && !parts[0].contains("."))) {
+            if (parts.length < 2 || parts[0].isBlank() || (parts[1].isBlank() && !parts[0].contains("."))) {
                 throw new CommandException("--where needs a name and a value, as in body.id=42, not " + condition);
             }
             if (RESERVED.contains(parts[0])) {
@@ -65,6 +67,7 @@ final class FilterOptions {
             return new Filter(parameters, "");
         }
         Instant now = clock.get();
+        checkDays(now);
         Instant start = since == null ? null : since.resolve(now, zone.get(), -1);
         Instant end = until == null ? null : until.resolve(now, zone.get(), -1);
         if (start != null && end != null && !start.isBefore(end)) {
@@ -82,6 +85,18 @@ final class FilterOptions {
             period += " until " + zone.text(end);
         }
         return new Filter(parameters, period);
+    }
+
+    /** An end without a date is today, but after a start on another day, the user may mean that day. */
+    private void checkDays(Instant now) {
+        if (since instanceof OnCalendar start
+                && until instanceof OnCalendar end
+                && start.date() != null
+                && end.date() == null
+                && !start.date().equals(end.day(now, zone.get()))) {
+            throw new CommandException("--until needs a date, because --since is not today. Write it like "
+                    + start.date() + "T" + end.time());
+        }
     }
 
     private static void add(Map<String, String> parameters, String name, String value) {

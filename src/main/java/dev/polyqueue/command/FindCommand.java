@@ -82,16 +82,32 @@ final class FindCommand extends ServerCommand {
         return filter;
     }
 
+    /** Returns whether it has read all groups to their ends. */
     private boolean list(ConsoleApi console, Target target, Map<String, String> query, ProgressLine progress) {
-        return console.pages(target.path("/messages", query), page -> {
-            for (JsonNode message : page.body().path("messages")) {
-                ObjectNode result = (ObjectNode) target.found().deepCopy();
-                result.retain("api", "account", "region", "key", "group");
-                results.add(result.put("queue", name).set("message", message));
+        boolean namesGroups = target.consumerGroups().size() > 1;
+        for (Target group : target.groups()) {
+            ObjectNode place = place(group, namesGroups);
+            boolean isRead = console.pages(group.path("/messages", query), page -> {
+                page.body()
+                        .path("messages")
+                        .forEach(message -> results.add(place.deepCopy().set("message", message)));
+                progress.show("Found " + results.size() + " so far");
+                return results.size() <= limit;
+            });
+            if (!isRead) {
+                return false;
             }
-            progress.show("Found " + results.size() + " so far");
-            return results.size() <= limit;
-        });
+        }
+        return true;
+    }
+
+    /** The fields of a result that say where its message is. */
+    private static ObjectNode place(Target group, boolean namesGroup) {
+        boolean isDead = group.found().has("deadLettersOf");
+        ObjectNode place = (ObjectNode) group.found().deepCopy();
+        place.retain("api", "account", "region", "key", "group")
+                .put("queue", group.field(isDead ? "groupName" : "name"));
+        return namesGroup ? place.put("consumerGroup", group.field(isDead ? "deadLettersOf" : "groupName")) : place;
     }
 
     private Table table(List<JsonNode> shown) {

@@ -45,6 +45,7 @@ final class ImportCommand extends ServerCommand {
     void run(ConsoleApi console) {
         terminal.interruption().explain("Nothing was changed.");
         Target target = queue.findToChange(console, name);
+        refuseDeadLetterGroup(target);
         ImportFile file = new ImportFile(path, firstLine);
         long messages;
         try (ProgressLine progress = new ProgressLine(terminal)) {
@@ -56,6 +57,16 @@ final class ImportCommand extends ServerCommand {
             sendAll(console, target, file, result);
         } else if (server.json) {
             server.printJson(result.json());
+        }
+    }
+
+    /** The API would send the messages to its consumer group, and so to live consumers. */
+    private static void refuseDeadLetterGroup(Target target) {
+        String owner = target.groups().getFirst().field("deadLettersOf");
+        if (target.found().has("group") && !owner.isEmpty()) {
+            throw new CommandException("Nothing can be sent to the dead-letter queue " + target.field("groupName")
+                    + ". To deliver the messages to the consumers of " + owner + ", import them into:\n  "
+                    + Words.quoted(target.arguments(owner)));
         }
     }
 

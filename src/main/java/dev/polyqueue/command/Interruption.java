@@ -12,21 +12,30 @@ import org.jspecify.annotations.Nullable;
 /** Says what Ctrl+C leaves behind. Once it has spoken, the command makes no further change. */
 final class Interruption {
 
-    /** How long Ctrl+C waits for the answer to a change. */
+    /** How long Ctrl+C waits for the answer to a change, and for the cleanup. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
     private final ReentrantLock changing = new ReentrantLock(true);
     private volatile @Nullable String consequence;
+    private volatile @Nullable Runnable cleanup;
 
     static Interruption ofProcess(PrintWriter err) {
         Interruption interruption = new Interruption();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> interruption.report(err)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            interruption.report(err);
+            interruption.cleanUp();
+        }));
         return interruption;
     }
 
     /** @param text what an interruption means from now on; null for nothing */
     void explain(@Nullable String text) {
         consequence = text;
+    }
+
+    /** @param action runs when the process ends, while the command may still be working */
+    void cleanUpWith(Runnable action) {
+        cleanup = action;
     }
 
     /**
@@ -44,6 +53,18 @@ final class Interruption {
             return answer;
         } finally {
             changing.unlock();
+        }
+    }
+
+    /** Uses another thread, because a write to a pipe that nobody reads never returns. */
+    private void cleanUp() {
+        Runnable action = cleanup;
+        if (action != null) {
+            try {
+                Thread.ofPlatform().daemon().start(action).join(MAX_WAIT);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

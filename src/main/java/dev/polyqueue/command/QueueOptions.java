@@ -45,29 +45,47 @@ final class QueueOptions {
 
     /** @throws CommandException unless the name means exactly one queue */
     Target find(ConsoleApi console, String name) {
-        Map<String, String> query = query();
-        query.put("name", name);
-        List<Target> candidates = console.get(ConsoleApi.path("/lookup", query))
-                .body()
-                .path("candidates")
-                .valueStream()
-                .map(Target::new)
-                .toList();
-        if (candidates.size() == 1) {
-            return candidates.getFirst();
-        }
-        throw new CommandException(candidates.stream()
-                .map(each -> "\n  " + Words.quoted(each.arguments()))
-                .collect(Collectors.joining("", "More than one queue is named " + name + ". Choose one:", "")));
+        return only(candidates(console, name), "More than one queue is named " + name);
+    }
+
+    /** Like {@link #find}, for a command that reads one group, which must not pass for a queue with several. */
+    Target findGroup(ConsoleApi console, String name) {
+        List<Target> queues = candidates(console, name);
+        return only(
+                queues.stream().flatMap(each -> each.consumerGroups().stream()).toList(),
+                queues.size() > 1 ? "More than one queue is named " + name : name + " has several consumer groups");
+    }
+
+    Target findToChange(ConsoleApi console, String name) {
+        return toChange(find(console, name), name);
     }
 
     /** Like the API, it needs the account, because the only queue with that name may belong to someone else. */
-    Target findToChange(ConsoleApi console, String name) {
-        Target target = find(console, name);
+    Target toChange(Target target, String name) {
         if (account == null && !target.found().path("defaultAccount").asBoolean()) {
             throw new CommandException("The only queue named " + name + " is not in the default account. To change"
                     + " it, add " + Words.quoted(List.of("--account", target.field("account"))));
         }
         return target;
+    }
+
+    private List<Target> candidates(ConsoleApi console, String name) {
+        Map<String, String> query = query();
+        query.put("name", name);
+        return console.get(ConsoleApi.path("/lookup", query))
+                .body()
+                .path("candidates")
+                .valueStream()
+                .map(Target::new)
+                .toList();
+    }
+
+    private static Target only(List<Target> candidates, String ambiguity) {
+        if (candidates.size() == 1) {
+            return candidates.getFirst();
+        }
+        throw new CommandException(candidates.stream()
+                .map(each -> "\n  " + Words.quoted(each.arguments()))
+                .collect(Collectors.joining("", ambiguity + ". Choose one:", "")));
     }
 }

@@ -52,10 +52,14 @@ final class ServerOptions {
     /** Asks for the password if necessary, but sends nothing yet. */
     ServerClient connect() {
         URI server = server(orVariable(url, "POLYQUEUE_URL").orElse(DEFAULT_URL));
+        Optional<String> userName = orVariable(user, "POLYQUEUE_USER");
+        if (userName.filter(name -> name.contains(":")).isPresent()) { // not repeated, because a password may follow
+            throw new CommandException(
+                    "The user name must not contain a colon. For the password, set POLYQUEUE_PASSWORD, or use --password-file");
+        }
         return new ServerClient(
                 server,
-                orVariable(user, "POLYQUEUE_USER")
-                        .map(name -> name + ":" + password(name))
+                userName.map(name -> name + ":" + password(name))
                         .map(login ->
                                 "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
                         .orElse(null));

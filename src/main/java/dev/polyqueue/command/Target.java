@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The queue or group that a command is about, as the server's {@code /lookup} describes it. */
 record Target(JsonNode found) {
@@ -43,11 +44,33 @@ record Target(JsonNode found) {
                 && place.path("group").equals(found.path("group"));
     }
 
+    /** The consumer groups and dead-letter groups that it stands for. A queue of an API without them is its own. */
+    List<Target> groups() {
+        List<Target> groups = found.path("groups")
+                .valueStream()
+                .map(group -> new Target(((ObjectNode) found.deepCopy()).setAll((ObjectNode) group)))
+                .toList();
+        return groups.isEmpty() ? List.of(this) : groups;
+    }
+
+    /** Its consumer groups if it stands for several, and otherwise itself. */
+    List<Target> consumerGroups() {
+        List<Target> live = groups().stream()
+                .filter(group -> !group.found.has("deadLettersOf"))
+                .toList();
+        return live.size() > 1 ? live : List.of(this);
+    }
+
     /** The arguments that name exactly this one. */
     List<String> arguments() {
+        return arguments(field("groupName"));
+    }
+
+    /** @param group the name of one of the queue's groups; empty for none */
+    List<String> arguments(String group) {
         List<String> arguments = new ArrayList<>(List.of(field("uniqueName")));
-        if (found.has("group")) {
-            arguments.addAll(List.of("--group", field("groupName")));
+        if (!group.isEmpty()) {
+            arguments.addAll(List.of("--group", group));
         }
         arguments.addAll(List.of("--api", field("api"), "--account", field("account"), "--region", field("region")));
         return arguments;

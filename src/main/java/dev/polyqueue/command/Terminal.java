@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command's surroundings.
  *
- * @param data standard output for a file's bytes. Unlike {@code out}, it reports a full disk
+ * @param data standard output for a file's bytes. Unlike {@code out}, it throws on a full disk
  * @param isErrWatched whether {@code err} is a terminal, which it can be while {@code out} is a file
  * @param variables the environment variables
  * @param person null if no person is there to answer, as in a pipe or in CI

@@ -43,8 +43,8 @@ sealed interface TimeArgument {
 
         @Override
         public Instant resolve(Instant now, ZoneId zone, int direction) {
-            ZoneId used = ownZone == null ? zone : ownZone;
-            LocalDate day = date == null ? LocalDate.ofInstant(now, used) : date;
+            ZoneId used = zoneOr(zone);
+            LocalDate day = day(now, zone);
             if (time == null) {
                 return day.atStartOfDay(used).toInstant();
             }
@@ -56,6 +56,14 @@ sealed interface TimeArgument {
                         + used.getRules().getTransition(local).getOffsetBefore());
             }
             return local.toInstant(offsets.getFirst());
+        }
+
+        LocalDate day(Instant now, ZoneId zone) {
+            return date == null ? LocalDate.ofInstant(now, zoneOr(zone)) : date;
+        }
+
+        private ZoneId zoneOr(ZoneId zone) {
+            return ownZone == null ? zone : ownZone;
         }
     }
 

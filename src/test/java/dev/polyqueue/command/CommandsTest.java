@@ -39,6 +39,7 @@ class CommandsTest {
             --url=http://me:hunter2@localhost:9 | must not contain a login
             --url=localhost:9?hunter2           | must be like https://
             --password=hunter2                  | Unknown option --password
+            --user=me:hunter2                   | must not contain a colon
             --user=me                           | There is no password for me
             """)
     void aPasswordIsNeitherTakenFromAnArgumentNorRepeated(String option, String reason, @TempDir Path folder)

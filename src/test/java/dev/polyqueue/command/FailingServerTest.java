@@ -159,6 +159,24 @@ class FailingServerTest {
     }
 
     @Test
+    void anExportWhoseConnectionDropsSaysSoInTheFile() {
+        server.createContext("/_polyqueue/queues/q/export", exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", LineReader.MEDIA_TYPE);
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"body\":\"a\"}\n{\"bo".getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().flush();
+            throw new IOException("Closes the connection before the last chunk");
+        });
+
+        CommandRun export = run(List.of(), "export", "q");
+
+        export.expect(1);
+        assertThat(export.out())
+                .startsWith("{\"body\":\"a\"}\n{\"error\":\"This file is incomplete")
+                .hasLineCount(2);
+    }
+
+    @Test
     void aProxysPageIsNoExport() {
         assertThat(run(List.of("200 <html>"), "export", "q").expect(1))
                 .contains("has not answered as Polyqueue does")

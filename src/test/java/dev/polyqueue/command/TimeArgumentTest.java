@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,25 @@ class TimeArgumentTest {
     @CsvSource({"2027-03-28T02:30, does not exist", "2027-10-31T02:30, occurs twice"})
     void aTimeWhileTheClocksChangeIsNotGuessed(String text, String reason) {
         assertThatThrownBy(() -> resolve(text)).hasMessageContainingAll(reason, "Europe/Berlin", "Add an offset");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2027-01-09, 00:15",
+        "2027-01-08T09:00Z, 23:15Z",
+        "00:05, 00:15",
+        "3d, 00:15",
+        "2027-01-05T09:00, 15m",
+        "2027-01-05T09:00, 2027-01-09T00:15"
+    })
+    void anEndNeedsNoDateUnlessTheStartNamesAnotherDay(String since, String until) {
+        FilterOptions filters = new FilterOptions();
+        filters.zone.given = BERLIN;
+        filters.since = new TimeArgument.Converter().convert(since);
+        filters.until = new TimeArgument.Converter().convert(until);
+
+        assertThat(filters.resolve(() -> NOW, Map.of()).parameters())
+                .containsEntry("sentBefore", "2027-01-08T23:15:00Z");
     }
 
     @ParameterizedTest

@@ -8,7 +8,10 @@ import dev.polyqueue.command.CommandRun;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestServer;
+import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +37,10 @@ class CommandProcessIT {
     Path folder;
 
     private Process start(String... arguments) throws IOException {
+        return start(Redirect.to(folder.resolve("out").toFile()), arguments);
+    }
+
+    private Process start(Redirect out, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + HEAP_MEGABYTES + "m",
@@ -46,7 +53,7 @@ class CommandProcessIT {
         command.addAll(List.of(arguments));
         command.addAll(List.of("--url", TestServer.shared().url(), "--account", client.account));
         return TestEnvironment.process(command)
-                .redirectOutput(folder.resolve("out").toFile())
+                .redirectOutput(out)
                 .redirectError(folder.resolve("err").toFile())
                 .start();
     }
@@ -106,6 +113,23 @@ class CommandProcessIT {
 
         assertThat(end(start("export", "orders"), 0)).startsWith("Exported " + lines + " messages");
         assertThat(Files.size(folder.resolve("out"))).isGreaterThan(Files.size(file));
+
+        Process cut = start(Redirect.PIPE, "export", "orders");
+        try (BufferedReader out = cut.inputReader()) {
+            out.readLine(); // the full pipe now holds the export back
+            cut.toHandle().destroy();
+            await().until(() -> Files.readString(folder.resolve("err")).contains("Interrupted"));
+            List<String> rest = out.lines().toList();
+            assertThat(rest).allMatch(each -> each.endsWith("}"));
+            assertThat(rest.getLast()).startsWith("{\"error\":\"This file is incomplete");
+        }
+        end(cut, 143);
         client.status("DELETE", "/orders");
+    }
+
+    @Test
+    void aResultThatCannotBeWrittenIsAFailure() throws IOException {
+        assertThat(end(start(Redirect.to(new File("/dev/full")), "find", "--json"), 1))
+                .contains("cannot write to standard output");
     }
 }

@@ -112,7 +112,7 @@ class CommandsIT {
         client.post("?api=OCI", "{\"displayName\":\"orders\",\"compartmentId\":\"shop\"}");
 
         for (Map.Entry<String, Integer> name :
-                Map.of("orders", 3, "audit-dlq", 2).entrySet()) {
+                Map.of("orders", 5, "audit-dlq", 2).entrySet()) {
             List<String> candidates =
                     run(1, "delete -y " + name.getKey()).lines().skip(1).toList();
 
@@ -124,10 +124,48 @@ class CommandsIT {
     }
 
     @Test
+    void theCandidatesOfAnAmbiguousNameKeepTheGroup() {
+        client.declare(
+                "{sqs: {queues: [{name: orders}]}, oci: {compartmentId: shop, queues: [{displayName: orders}]}}");
+        assertThat(run(0, "delete orders --group orders-dlq --dry-run")).contains("OCI queue orders (group orders-dlq");
+        client.post("?api=OCI", "{\"displayName\":\"orders\",\"compartmentId\":\"shop\"}");
+
+        assertThat(run(1, "delete orders --group orders-dlq -y").lines().skip(1))
+                .hasSize(2)
+                .allSatisfy(arguments -> assertThat(run(null, null, "delete --dry-run " + arguments.strip())
+                                .expect(0))
+                        .contains("(group orders-dlq"));
+        assertThat(run(1, "delete orders --group biling -y")).contains("has a consumer group named biling");
+    }
+
+    @Test
+    void aQueueWithSeveralGroupsIsSearchedWholeButReadOnlyByGroup() throws IOException {
+        client.declare(NAMES);
+        run(0, "import orders --api OCI -y " + Files.writeString(folder.resolve("lines"), "{\"body\": \"all\"}"));
+
+        for (String command : List.of("export", "delete -y", "replay -y")) {
+            assertThat(run(1, command + " orders --api OCI"))
+                    .contains("several consumer groups", "--group primary ", "--group billing ", "--group audit ")
+                    .hasLineCount(4);
+        }
+        assertThat(json(client, "find orders --api OCI").findValuesAsString("consumerGroup"))
+                .containsExactlyInAnyOrder("primary", "billing", "audit");
+        assertThat(run(0, "delete orders --group primary --api OCI -y")).contains("(group primary", "Deleted 1 ");
+        assertThat(json(client, "find orders --api OCI --where state=visible")).hasSize(2);
+        assertThat(json(client, "find orders --group billing")).hasSize(1);
+        assertThat(run(0, "find orders --api OCI --limit 1")).contains("More messages");
+    }
+
+    @Test
     void aGroupAndItsDeadLetterQueueAreNamedAsOnTheScreens() throws IOException {
         client.declare(NAMES);
         Path file = Files.writeString(folder.resolve("lines"), "{\"body\": \"bill\"}");
 
+        for (String dead : List.of("billing-dlq", "orders --group billing-dlq")) {
+            assertThat(run(1, "import -y " + dead + " " + file))
+                    .contains(
+                            "Nothing can be sent to the dead-letter queue billing-dlq", "orders --group billing --api");
+        }
         run(0, "import orders " + file + " --api OCI --group billing -y");
         assertThat(run(0, "find"))
                 .containsPattern("orders +billing +OCI .* bill\n")
@@ -170,6 +208,9 @@ class CommandsIT {
                 .contains("invoice", "none")
                 .hasLineCount(4);
         assertThat(run(1, "redrive orders -y")).endsWith(" are in dead\n");
+        assertThat(json(client, "find --where cause=none").findValuesAsString("body"))
+                .containsExactly("stray");
+        assertThat(run(1, "find --where cause=late")).contains("cause must be lateDelete");
 
         assertThat(json(client, "redrive dead --where attribute.kind=invoice --rate 50 -y")
                         .get("done")
@@ -210,6 +251,13 @@ class CommandsIT {
             --where search                        | needs a name and a value
             --where body.a=1 --where body.a=2     | cannot be both 1 and 2
             --where group=other                   | is not a condition
+            --where =red                          | needs a name and a value
+            --where field=customer.id=42          | is not a condition
+            --where order=oldest                  | is not a condition
+            --where withoutSource=false           | must be true
+            --where withoutSource=True            | must be true
+            --where except=,                      | except must be message IDs
+            --since 2020-01-05T09:00 --until 10:00 | like 2020-01-05T10:00
             --where colour=red                    | Unknown parameter colour
             --since 1h --until 2h                 | must be earlier than
             --rate 0                              | perSecond

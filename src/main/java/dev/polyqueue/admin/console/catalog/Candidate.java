@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param defaultAccount whether the account is its API's default account
  * @param group the group's key; absent if the whole queue is meant
  * @param groupName that group's name on the screens
+ * @param groups that group, or else all of the queue's. Empty in an API without consumer groups
  * @param now the time on the account's clock
  * @param deadLetters where to look for its dead letters, in the same API, account and region
  */
@@ -28,8 +29,20 @@ record Candidate(
         boolean defaultAccount,
         @Nullable String group,
         @Nullable String groupName,
+        List<CandidateGroup> groups,
         Instant now,
         List<DeadLetterPlace> deadLetters) {
+
+    /**
+     * A consumer group or dead-letter group.
+     *
+     * @param group its key
+     * @param groupName its name on the screens
+     * @param deadLettersOf the name of its consumer group; absent unless it is a dead-letter group
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record CandidateGroup(
+            String group, String groupName, @Nullable String deadLettersOf) {}
 
     /**
      * A dead-letter queue.

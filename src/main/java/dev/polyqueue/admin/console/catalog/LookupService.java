@@ -1,8 +1,10 @@
 package dev.polyqueue.admin.console.catalog;
 
+import dev.polyqueue.admin.console.catalog.Candidate.CandidateGroup;
 import dev.polyqueue.admin.console.catalog.Candidate.DeadLetterPlace;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -38,7 +40,7 @@ class LookupService {
         this.clocks = clocks;
     }
 
-    /** @throws InvalidRequestException if there is none, or if the only one lacks the group */
+    /** @throws InvalidRequestException if there is none, or none with the group */
     List<Candidate> candidates(QueueReference reference, @Nullable String group) {
         catalog.refresh(); // a new queue may have made the name ambiguous
         List<Entry> inScope = catalog.all().stream()
@@ -46,7 +48,6 @@ class LookupService {
                 .toList();
         List<Match> matches = inScope.stream()
                 .flatMap(entry -> matches(entry, reference, group == null))
-                .limit(MAX_CANDIDATES)
                 .toList();
         if (matches.isEmpty()) {
             throw InvalidRequestException.notFound("There is no queue named " + reference.queue()
@@ -54,11 +55,22 @@ class LookupService {
                             .map(meant -> ". Did you mean " + meant + "?")
                             .orElse(""));
         }
-        if (group != null && matches.size() == 1) {
-            Entry entry = matches.getFirst().entry();
-            return List.of(candidate(new Match(entry, catalog.consumerGroup(entry.queue(), group))));
+        return (group == null ? matches.stream() : inGroup(matches, group))
+                .limit(MAX_CANDIDATES)
+                .map(this::candidate)
+                .toList();
+    }
+
+    /** Leaves out the queues without the group. An only queue stays, because its refusal lists its groups. */
+    private Stream<Match> inGroup(List<Match> matches, String group) {
+        List<Entry> entries = matches.stream()
+                .map(Match::entry)
+                .filter(entry -> matches.size() == 1 || catalog.hasGroup(entry.queue(), group))
+                .toList();
+        if (entries.isEmpty()) {
+            throw InvalidRequestException.notFound("No queue with that name has a consumer group named " + group);
         }
-        return matches.stream().map(this::candidate).toList();
+        return entries.stream().map(entry -> new Match(entry, catalog.consumerGroup(entry.queue(), group)));
     }
 
     private Stream<Match> matches(Entry entry, QueueReference reference, boolean withDeadLetterGroups) {
@@ -86,8 +98,25 @@ class LookupService {
                 key.account().equals(apis.of(queue).defaultAccount()),
                 group == null ? null : group.name(),
                 group == null ? null : catalog.shownName(queue, group),
+                groups(queue, group),
                 Instant.ofEpochMilli(clocks.now(key.account())),
                 deadLetters(match.entry(), group));
+    }
+
+    private List<CandidateGroup> groups(Queue queue, @Nullable ConsumerGroup chosen) {
+        if (!(apis.of(queue) instanceof ConsumerGroupActions api)) {
+            return List.of();
+        }
+        return (chosen == null ? queue.allConsumerGroups() : List.of(chosen))
+                .stream()
+                        .filter(group -> chosen != null
+                                || queue.ownerOf(group).primary()
+                                || api.isListed(queue, queue.ownerOf(group)))
+                        .map(group -> new CandidateGroup(
+                                group.name(),
+                                catalog.shownName(queue, group),
+                                group.isDeadLetterGroup() ? catalog.shownName(queue, queue.ownerOf(group)) : null))
+                        .toList();
     }
 
     /** OCI queues can share a display name with each other, or with a dead-letter queue. */

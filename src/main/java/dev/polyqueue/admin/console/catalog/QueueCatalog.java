@@ -194,6 +194,13 @@ public final class QueueCatalog {
         return queue.consumerGroup(name).orElseGet(() -> consumerGroupByName(queue, name));
     }
 
+    /** Whether a name, as for {@link #consumerGroup}, matches at least one of a queue's groups. */
+    boolean hasGroup(Queue queue, String name) {
+        return queue.allConsumerGroups().stream()
+                .anyMatch(group ->
+                        group.name().equals(name) || names(queue, group).contains(name));
+    }
+
     private ConsumerGroup consumerGroupByName(Queue queue, String name) {
         List<ConsumerGroup> matching = queue.allConsumerGroups().stream()
                 .filter(group -> names(queue, group).contains(name))

@@ -7,6 +7,7 @@ import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -23,10 +24,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -82,9 +85,10 @@ class AllQueuesSearchService {
         }
         Place first = new Place(!cursor.group(1).isEmpty(), Integer.parseInt(cursor.group(2)));
         MessagePosition position = MessageKeys.parseCursor(cursor.group(3));
+        Map<String, String> others = new HashMap<>(parameters);
+        BiPredicate<Message, ConsumerGroup> hasCause = DeadLetterCauseFinder.condition(others.remove("cause"));
         Map<Provider, ConsoleMessageFilter> filters = apis.all().stream()
-                .collect(
-                        Collectors.toMap(QueueAdminAdapter::provider, api -> ConsoleMessageFilter.of(parameters, api)));
+                .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> ConsoleMessageFilter.of(others, api)));
         AccountFilter accounts = AccountFilter.of(account, apis);
         List<Entry> queues = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()))
@@ -96,7 +100,7 @@ class AllQueuesSearchService {
                 .collect(Collectors.toCollection(ArrayDeque::new));
         boolean resumes = !targets.isEmpty() && targets.element().place().equals(first);
         List<SearchResult> results = new ArrayList<>();
-        String next = searchInTurn(targets, filters, resumes ? position : null, limit, results);
+        String next = searchInTurn(targets, filters, hasCause, resumes ? position : null, limit, results);
         long remaining = targets.stream()
                 .map(target -> target.entry.queue().id())
                 .distinct()
@@ -158,6 +162,7 @@ class AllQueuesSearchService {
     private @Nullable String searchInTurn(
             Deque<Target> targets,
             Map<Provider, ConsoleMessageFilter> filters,
+            BiPredicate<Message, ConsumerGroup> hasCause,
             @Nullable MessagePosition position,
             int limit,
             List<SearchResult> results) {
@@ -165,8 +170,9 @@ class AllQueuesSearchService {
         while (!targets.isEmpty()) {
             Target target = targets.element();
             Queue queue = target.entry.queue();
-            ConsoleMessageFilter filter =
-                    Objects.requireNonNull(filters.get(queue.key().provider()));
+            ConsoleMessageFilter filter = Objects.requireNonNull(
+                            filters.get(queue.key().provider()))
+                    .and(message -> hasCause.test(message, target.consumerGroup));
             MessagePage found = search.page(
                     queue,
                     target.consumerGroup,

@@ -111,7 +111,10 @@ public record ConsoleMessageFilter(
             } else if (name.equals(WITHOUT)) {
                 exact = exact.and(message -> attribute(message, value) == null);
             } else if (name.equals(WITHOUT_SOURCE)) {
-                exact = exact.and(message -> !value.equals("true") || message.deadLetterSource() == null);
+                if (!value.isEmpty() && !value.equals("true")) {
+                    throw new InvalidRequestException("withoutSource must be true or left out, not " + value);
+                }
+                exact = exact.and(message -> value.isEmpty() || message.deadLetterSource() == null);
             } else if (name.equals(EXCEPT)) {
                 Set<Long> excluded = excluded(value, api);
                 exact = exact.and(message -> !excluded.contains(message.id()));
@@ -207,6 +210,9 @@ public record ConsoleMessageFilter(
                         "except must be message IDs, separated by commas, but has " + messageId);
             }
             excluded.addAll(ids);
+        }
+        if (excluded.isEmpty() && !messageIds.isEmpty()) {
+            throw new InvalidRequestException("except must be message IDs, separated by commas, but has none");
         }
         return excluded;
     }

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -8,7 +9,9 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Selects messages by why they are dead letters. */
@@ -29,10 +32,14 @@ public final class DeadLetterCauseFinder {
      */
     public ConsoleMessageFilter filter(Map<String, String> parameters, Queue queue, ConsumerGroup group) {
         Map<String, String> others = new HashMap<>(parameters);
-        String wanted = others.remove("cause");
-        ConsoleMessageFilter filter = ConsoleMessageFilter.of(others, apis.of(queue));
+        BiPredicate<Message, ConsumerGroup> hasCause = condition(others.remove("cause"));
+        return ConsoleMessageFilter.of(others, apis.of(queue)).and(message -> hasCause.test(message, group));
+    }
+
+    /** @param wanted the value of the parameter {@code cause} */
+    static BiPredicate<Message, ConsumerGroup> condition(@Nullable String wanted) {
         if (wanted == null || wanted.isEmpty()) {
-            return filter;
+            return (_, _) -> true;
         }
         Optional<DeadLetterCause.Kind> kind = Stream.of(DeadLetterCause.Kind.values())
                 .filter(each -> each.name().replace("_", "").equalsIgnoreCase(wanted))
@@ -41,7 +48,7 @@ public final class DeadLetterCauseFinder {
             throw new InvalidRequestException("cause must be lateDelete, lateExtension, released, timeoutChanged,"
                     + " noResponse, functionFailed, pushFailed, unknown or none, not " + wanted);
         }
-        return filter.and(message ->
-                DeadLetterCause.of(message, group).map(DeadLetterCause::kind).equals(kind));
+        return (message, group) ->
+                DeadLetterCause.of(message, group).map(DeadLetterCause::kind).equals(kind);
     }
 }
