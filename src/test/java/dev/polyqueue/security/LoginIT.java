@@ -368,6 +368,15 @@ class LoginIT {
                 .satisfiesExactly(
                         line -> assertThat(line).contains("change user=olivia"),
                         line -> assertThat(line).contains("retry user=olivia"));
+
+        assertThat(send(TestUsers.OPERATOR, createQueue("reused").with("Idempotency-Key", "one-key"))
+                        .status())
+                .isEqualTo(422);
+        await().untilAsserted(() -> assertThat(
+                        log.getOut().lines().filter(line -> line.contains("olivia") && line.endsWith("status=422")))
+                .singleElement()
+                .asString()
+                .contains("change user=olivia"));
     }
 
     @Test

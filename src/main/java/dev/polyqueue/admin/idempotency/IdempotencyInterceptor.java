@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.idempotency;
 
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.idempotency.IdempotencyService;
 import dev.polyqueue.engine.idempotency.KeyClaim;
@@ -7,6 +8,7 @@ import dev.polyqueue.engine.idempotency.KeyClaim.Answer;
 import dev.polyqueue.engine.idempotency.KeyClaim.Granted;
 import dev.polyqueue.engine.idempotency.KeyClaim.Taken;
 import dev.polyqueue.engine.idempotency.KeyedRequest;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -54,9 +56,11 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     private record Attempt(Granted claim, ContentCachingResponseWrapper response) {}
 
     private final IdempotencyService keys;
+    private final ApiRegistry apis;
 
-    IdempotencyInterceptor(IdempotencyService keys) {
+    IdempotencyInterceptor(IdempotencyService keys, ApiRegistry apis) {
         this.keys = keys;
+        this.apis = apis;
     }
 
     @Override
@@ -82,10 +86,17 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                 request.setAttribute(ATTEMPT, new Attempt(claim, Objects.requireNonNull(buffered)));
                 return true;
             }
-            case Answer answer -> replay(answer, response);
-            case Taken taken -> refuse(taken, response);
+            case Answer answer -> {
+                AuditLog.markAsRetry(request);
+                replay(answer, response);
+            }
+            case Taken taken -> {
+                if (taken == Taken.IN_PROGRESS) {
+                    AuditLog.markAsRetry(request);
+                }
+                refuse(taken, response);
+            }
         }
-        AuditLog.markAsRetry(request);
         return false;
     }
 
@@ -105,7 +116,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
         }
     }
 
-    private static KeyedRequest identify(HttpServletRequest request, ApiRequest wire) {
+    private KeyedRequest identify(HttpServletRequest request, ApiRequest wire) {
         List<String> given = Collections.list(request.getHeaders(HEADER));
         if (given.size() > 1 || !KEY.matcher(given.getFirst()).matches()) {
             throw new InvalidRequestException(
@@ -114,7 +125,6 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
         // The kind of login separates an identity provider's user from a user in the keys file who has the same name
         Principal login = request.getUserPrincipal();
         String user = login == null ? "" : login.getClass().getSimpleName() + " " + login.getName();
-        String account = request.getParameter("account");
         return new KeyedRequest(
                 DigestUtils.sha256Hex(given.getFirst() + " " + user),
                 DigestUtils.sha256Hex(String.join(
@@ -123,7 +133,16 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                         wire.pathWithinApplication(),
                         Objects.toString(wire.query(), ""),
                         HexFormat.of().formatHex(wire.bodySha256()))),
-                account == null || account.length() > MAX_ACCOUNT_LENGTH ? null : account);
+                account(request));
+    }
+
+    /** The default accounts are reset together, so any of them can stand for all. */
+    private @Nullable String account(HttpServletRequest request) {
+        String account = request.getParameter("account");
+        if (account == null || account.isEmpty() || account.equals("default")) {
+            return apis.of(Provider.AWS).defaultAccount();
+        }
+        return account.length() > MAX_ACCOUNT_LENGTH ? null : account;
     }
 
     private static void replay(Answer answer, HttpServletResponse response) throws IOException {

@@ -200,6 +200,23 @@ class FaithfulCopyIT {
         assertThat(written.at("/refused").intValue()).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"api\":\"MNS\"", "\"id\":\"1\""})
+    void anExportedValueThatDoesNotSuitItsTypeBecomesText(String exported) {
+        TestQueue mns = Mns.shared().queue();
+        String rest = """
+                "body":"SGk=","attributes":[{"name":"a","type":"NUMBER","value":"1,5"},\
+                {"name":"b","type":"NUMBER","value":"1.5"}]}""";
+
+        JsonNode done = load(in(mns, "/import"), "{" + exported + "," + rest + "\n{" + rest);
+
+        assertThat(done.findValuesAsString("kind")).containsExactly("attributeType");
+        assertThat(done.at("/refusals").findValuesAsString("line")).containsExactly("2");
+        JsonNode copy = JsonMapper.shared().readTree(export(in(mns, "/export"))).get("attributes");
+        assertThat(copy.findValuesAsString("type")).containsExactly("STRING", "NUMBER");
+        assertThat(copy.findValuesAsString("value")).containsExactly("1,5", "1.5");
+    }
+
     @Test
     void aMessageKeepsItsRemainingDelay() {
         client.clock("freeze", "{}");

@@ -11,11 +11,13 @@ import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesServerPair;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,16 +196,18 @@ class IdempotencyIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anImportThatFailsHalfwaySaysWhichLinesAreStored(boolean inCommit) {
-        String file = "{'body':'early'}\n".repeat(500) + ORDER + "\n{'body':'late'}";
+        String file = "{'body':'early'}\n".repeat(499) + "{}\n{'body':'early'}\n" + ORDER + "\n{'body':'late'}\n{}";
         fail(inCommit ? IN_COMMIT : BEFORE_COMMIT, STATEMENT_TIMEOUT);
         HttpResponse<String> stopped = post(first, "/queues/orders/import", file);
         recover();
 
         JsonNode result = json(stopped);
         assertThat(result.path("sent").asInt(0)).isEqualTo(500);
-        assertThat(result.get("stoppedAt").intValue()).isEqualTo(501);
+        assertThat(result.get("stoppedAt").intValue()).isEqualTo(502);
+        assertThat(result.get("refused").intValue()).isOne();
+        assertThat(result.get("refusals").findValuesAsString("line")).containsExactly("500");
         assertThat(result.get("stoppedBecause").stringValue()).isEqualTo("The database is not responding");
-        assertThat(result.path("unknownThrough").asInt(0)).isEqualTo(inCommit ? 502 : 0);
+        assertThat(result.path("unknownThrough").asInt(0)).isEqualTo(inCommit ? 503 : 0);
         assertReplayed(stopped, post(second, "/queues/orders/import", file));
     }
 
@@ -219,6 +223,21 @@ class IdempotencyIT {
 
         assertReplayed(reset, post(first, "/reset", ""));
         assertThat(client.bodies("orders")).containsExactly("order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?account=default"})
+    void aResetOfTheDefaultAccountsForgetsTheirKeys(String query) {
+        Supplier<HttpRequest.Builder> reset = () -> Http.request(first.url() + "/_polyqueue/reset" + query)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.noBody());
+        Supplier<HttpResponse<String>> keyed = () -> Http.send(reset.get().header("Idempotency-Key", key));
+        assertReplayed(keyed.get(), keyed.get());
+
+        Http.send(reset.get());
+
+        assertReplayed(keyed.get(), keyed.get());
+        Http.send(reset.get());
     }
 
     @Test

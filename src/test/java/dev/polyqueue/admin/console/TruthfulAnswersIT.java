@@ -2,6 +2,9 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
+import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -202,21 +205,40 @@ class TruthfulAnswersIT {
     @CsvSource({
         "1234567890123456,SendMessage,RequestThrottled,queue,later,account 1234567890123456 belongs to MNS",
         "oc1,SendMessage,AccessDenied,queue,later,account oc1 belongs to OCI",
-        ",PublishMessage,AccessDenied,topic,news,the topic news belongs to SNS",
-        ",SendMessage,RequestThrottled,queue,work,the queue work belongs to MNS",
+        ",PublishMessage,AccessDenied,topic,news,hits",
+        ",SendMessage,RequestThrottled,queue,work,hits",
         ",SendMessage,AccessDenied,queue,'work ',Remove the spaces",
         ",SendMessage,AccessDenied,queue,work,hits",
         ",Publish,Throttled,topic,news,hits",
         ",CreateQueue,RequestThrottled,queue,work,hits",
         ",SendMessage,RequestThrottled,queue,later,hits"
     })
-    void aFaultMustSuitTheApiOfItsAccountAndTarget(
+    void aFaultMustSuitItsAccountAndMayPrecedeItsTarget(
             @Nullable String account, String action, String error, String kind, String name, String expected) {
         client.declare("{mns: {queues: [{name: work}]}, sns: {topics: [{name: news}]}}");
         String path = "/_polyqueue/faults?account=" + (account == null ? client.account : account);
         String fault = "{\"action\":\"%s\",\"error\":\"%s\",\"%s\":\"%s\"}".formatted(action, error, kind, name);
 
         assertThat(client.sendJson("POST", path, fault).body()).contains(expected);
+    }
+
+    @Test
+    void theDatabaseFiltersByAValueThatMayBeTextOrBase64() {
+        client.createQueue("ids");
+        String message = "{'body':'%s','attributes':[{'name':'id','type':'%1$s','value':'%s'}]}";
+        client.change("POST", "/ids/messages", message.formatted("String", "4711"));
+        client.change("POST", "/ids/messages", message.formatted("Binary", "4711"));
+        client.change("POST", "/ids/messages", message.formatted("Number", "4712"));
+        QueueAdminAdapter api =
+                TestServer.shared().bean(ApiRegistry.class).all().getFirst();
+
+        assertThat(client.listed("body", "/ids/messages?attribute.id=4711"))
+                .containsExactlyInAnyOrder("String", "Binary");
+        assertThat(client.listed("body", "/ids/messages?attribute.id=4-11")).isEmpty();
+        assertThat(ConsoleMessageFilter.of(Map.of("attribute.id", "4711"), api)
+                        .criteria()
+                        .inAttributes())
+                .isEqualTo("4711");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
@@ -106,8 +105,7 @@ public record ConsoleMessageFilter(
             } else if (name.startsWith(ATTRIBUTE)) {
                 String attribute = name.substring(ATTRIBUTE.length());
                 exact = exact.and(message -> value.equals(attribute(message, attribute)));
-                // A binary value is not stored in Base64, so the database can then look only for the name
-                inAttributes = OutgoingMessage.Attribute.isBase64(value) ? attribute : value;
+                inAttributes = value.isEmpty() ? attribute : value;
             } else if (name.equals(WITHOUT)) {
                 exact = exact.and(message -> attribute(message, value) == null);
             } else if (name.equals(WITHOUT_SOURCE)) {

@@ -96,7 +96,8 @@ final class ImportConverter {
                         deduplicationId,
                         original.systemAttributes())
                 .only(supported);
-        if (source != null && source.api() != target.api() && !isAccepted(message)) {
+        boolean isExported = source != null || facts.containsKey("id");
+        if (isExported && !isAccepted(message)) {
             message = fitter.fit(message, differences);
         }
         compare(original, sender.check(queue, message).attributes(), differences);

@@ -10,7 +10,7 @@ enum ImportDifference {
     /** It was a dead letter, and can no longer be redriven. */
     @JsonProperty("deadLetterSource")
     DEAD_LETTER_SOURCE,
-    /** The queue's API lacks the type of one of its attributes. */
+    /** The queue's API lacks the type of one of its attributes, or a value does not suit its type. */
     @JsonProperty("attributeType")
     ATTRIBUTE_TYPE,
     /** The queue's API cannot store its trace context. */

@@ -10,8 +10,8 @@ import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the names and drops the empty attributes that a message's API allowed, and the target queue's does not. It
- * tries each part in an otherwise valid message, so the rules stay in the APIs.
+ * Replaces the names and types, and drops the empty attributes, that an exported message has and the target queue does
+ * not allow. It tries each part in an otherwise valid message, so the rules stay in the APIs.
  */
 final class MessageFitter {
 
@@ -56,7 +56,8 @@ final class MessageFitter {
 
     private List<Attribute> attributes(List<Attribute> attributes, Set<ImportDifference> differences) {
         List<Attribute> fitted = new ArrayList<>();
-        for (Attribute attribute : attributes) {
+        for (Attribute original : attributes) {
+            Attribute attribute = withValidType(original, differences);
             String name = attribute.name();
             if ("".equals(attribute.value()) && !accepts(new Attribute(PLAIN, attribute.type(), ""))) {
                 differences.add(ImportDifference.EMPTY_ATTRIBUTE);
@@ -68,6 +69,16 @@ final class MessageFitter {
             }
         }
         return fitted;
+    }
+
+    /** MNS stores any value under any type, such as the NUMBER {@code 1,5}. */
+    private Attribute withValidType(Attribute attribute, Set<ImportDifference> differences) {
+        if (accepts(new Attribute(PLAIN, attribute.type(), attribute.value()))
+                || !accepts(new Attribute(PLAIN, null, attribute.value()))) {
+            return attribute;
+        }
+        differences.add(ImportDifference.ATTRIBUTE_TYPE);
+        return new Attribute(attribute.name(), null, attribute.value());
     }
 
     private boolean accepts(Attribute attribute) {

@@ -117,6 +117,7 @@ class MessageImportService {
 
         private Imported stopped(List<Line> batch, RuntimeException failure) {
             int first = batch.getFirst().number();
+            refused.removeIf(refusal -> refusal.line() >= first); // the client sends these lines again
             return failure instanceof StoreUnavailableException
                     ? result(first, Outage.explain(failure), batch.getLast().number())
                     : result(first, StringUtils.capitalize(String.valueOf(failure.getMessage())), null);

@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Refuses a fault that no request to its accounts, queue or topic could match. The target need not exist yet. */
+/**
+ * Refuses a fault that no request to its accounts could match. Its queue or topic need not exist yet, and one
+ * provider's name does not stop another from creating the same.
+ */
 final class FaultReach {
 
     private FaultReach() {}
@@ -23,7 +26,11 @@ final class FaultReach {
                 .filter(api -> accounts.stream().anyMatch(api::isAccount))
                 .map(QueueAdminAdapter::provider)
                 .toList();
-        checkProviders(fault, FailureTexts.accounts(accounts), serving.stream().map(Provider::queueApi));
+        if (fault.apis().stream().map(Api::provider).noneMatch(serving::contains)) {
+            throw new InvalidRequestException("This fault could never hit a request, because it applies only to "
+                    + names(fault.apis().stream()) + ", and " + FailureTexts.accounts(accounts) + " belongs to "
+                    + names(serving.stream().map(Provider::queueApi)) + ". Specify another action or error");
+        }
 
         SourceFilter target = FaultChecker.target(fault.request());
         String name = Objects.toString(target.name(), "");
@@ -31,25 +38,6 @@ final class FaultReach {
         if (owners.isEmpty() && !name.equals(name.strip())) {
             throw new InvalidRequestException(
                     "There is no " + kind + " named \"" + name + "\". Remove the spaces around the name");
-        }
-        // One provider's name does not stop another from creating the same
-        boolean creates = Objects.toString(fault.request().action(), "").matches("Create(Queue|Topic)");
-        if (!owners.isEmpty() && !creates) {
-            checkProviders(
-                    fault,
-                    "the " + kind + " " + name,
-                    owners.stream().map(target.isAboutTopics() ? Provider::topicApi : Provider::queueApi));
-        }
-    }
-
-    /** @param usual for each provider that the subject belongs to, the API by which users know it */
-    private static void checkProviders(Fault fault, String subject, Stream<Api> usual) {
-        List<Api> possible = usual.distinct().toList();
-        List<Provider> matched = fault.apis().stream().map(Api::provider).toList();
-        if (possible.stream().map(Api::provider).noneMatch(matched::contains)) {
-            throw new InvalidRequestException("This fault could never hit a request, because it applies only to "
-                    + names(fault.apis().stream()) + ", and " + subject + " belongs to " + names(possible.stream())
-                    + ". Specify another action or error");
         }
     }
 

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -289,7 +290,8 @@ class MessageSearchRepository {
                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
                       AND ${bytesOf(step)} <= :maxMessageBytes
                       AND (:source = '' OR source = :source)
-                      AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                      AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0
+                        OR position(:binaryAttribute::bytea IN attributes) > 0)
                       AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
                           AND CASE WHEN :pattern = '' THEN true
@@ -439,6 +441,7 @@ class MessageSearchRepository {
                 .param("ids", longs(criteria.ids(), Long::longValue))
                 .param("source", criteria.source())
                 .param("attribute", utf8(criteria.inAttributes()))
+                .param("binaryAttribute", decodedIfBase64(criteria.inAttributes()))
                 .param("exact", utf8(text.exact()))
                 .param("moreText", utf8(criteria.inBody()))
                 .param("pattern", text.pattern())
@@ -591,6 +594,14 @@ class MessageSearchRepository {
                 .withLastReceive(MessagePosition.lastReceive(receiveCount, message.attempts()));
         return new FoundMessage(
                 message, position, receiveCount, row.getLong("first_received_at"), row.getLong("body_bytes"));
+    }
+
+    private static byte[] decodedIfBase64(String text) {
+        try {
+            return text.length() % 4 == 0 ? Base64.getDecoder().decode(text) : utf8(text);
+        } catch (IllegalArgumentException notBase64) {
+            return utf8(text);
+        }
     }
 
     private static byte[] utf8(String text) {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param text a part of the body, in upper or lower case
  * @param ids message IDs, of which at most one exists. If one does, only that message is returned, whatever its body
  * @param inBody another part of the body
- * @param inAttributes a part of the name or value of an attribute
+ * @param inAttributes a part of the name or value of an attribute, or a binary value in Base64
  * @param messageGroup the message group of a FIFO queue
  * @param source the queue that the messages were dead-lettered from
  * @param sentFrom epoch milliseconds, inclusive
