@@ -174,7 +174,7 @@ export async function select({ api, group }, criteria) {
     selection = await api.get(`/selections/${/** @type {'id'} */ (selection.id)}`);
   }
   if (selection.status !== 'selected') {
-    throw new Error('The server could not record the selection. Try again.');
+    throw new Error(`${selection.failure ?? 'The server could not record the selection. Try again'}.`);
   }
   return selection;
 }
@@ -224,7 +224,7 @@ export function actOnAll(place, action, criteria, what, selection) {
     const warning =
       before?.warning ?? (isRedrive ? await redriveWarning(place, criteria) : isReplay ? disabledWarning(group) : '');
     const source = selection ? { selection: (await selection).id, except: criteria.except } : criteria;
-    const { id, status, selected, changed } = await (before
+    const { id, status, selected, changed, failure } = await (before
       ? api.get(`/tasks/${/** @type {'id'} */ (before.id)}`)
       : api.request('POST', '/tasks', { ...source, group: group.name }, { action, start: false }));
     const affected = selected - changed;
@@ -237,7 +237,7 @@ export function actOnAll(place, action, criteria, what, selection) {
       return { id, warning, declined, isPartial: true, text: `Found ${messages(affected)} so far` };
     }
     if (status !== 'selected') {
-      return { text: 'Could not count the messages. Try again.' };
+      return { text: `Could not count the messages. ${failure ?? 'Try again'}.` };
     }
     const left = skipped(action, changed, queue, criteria, Boolean(selection));
     const spared = isReplay && !criteria.outcome ? ', except those that were removed in the console' : '';

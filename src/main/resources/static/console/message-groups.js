@@ -168,7 +168,7 @@ export class MessageGroupsScreen extends Component {
             {
               type: 'button',
               title: 'Delete the next message so that the one after it can be delivered',
-              onClick: () => this.skip(name, shown),
+              onClick: () => this.skip(name, first, shown),
             },
             'Skip',
           ),
@@ -201,13 +201,17 @@ export class MessageGroupsScreen extends Component {
     ask({ title, action: 'Release', lookUp });
   }
 
-  /** @param {Message} shown */
-  skip(name, shown) {
+  /**
+   * @param {Message} first
+   * @param {Message} shown
+   */
+  skip(name, first, shown) {
     const title = `Skip the next message in ${name}?`;
     const lookUp = async () => {
       const batch = await this.inFlight(name);
-      // A consumer that retries may have released it, and still hold the good messages behind it
-      const skipped = batch.some(({ id }) => id === shown.id) ? batch : [shown];
+      // A consumer that retries may have released the first, and still hold the messages behind it
+      const others = batch.some(({ id }) => id === shown.id) ? batch.filter(({ id }) => id !== first.id) : [];
+      const skipped = [first, ...others];
       return {
         run: question(this.props, 'delete', skipped, { isNamed: true }).run,
         details: bodies(skipped),

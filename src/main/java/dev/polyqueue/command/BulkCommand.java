@@ -54,6 +54,10 @@ abstract class BulkCommand extends ServerCommand {
         TaskState created = create(console, target, filter);
         TaskClient task = new TaskClient(console, target, created.id(), server, terminal);
         TaskState counted = task.await(created);
+        if (counted.json().has("failure")) {
+            throw new CommandException(
+                    "Nothing was changed. " + counted.json().path("failure").asString() + ".");
+        }
         if (!counted.is("selected")) {
             throw new CommandException("Nothing was changed. The count "
                     + (counted.is("failed") ? "has failed" : "was stopped") + " on the server, so try again.");

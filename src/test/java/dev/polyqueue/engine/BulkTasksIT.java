@@ -10,6 +10,7 @@ import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Receipt;
@@ -96,15 +97,20 @@ class BulkTasksIT {
 
         TestServer.shared()
                 .bean(MessageScanService.class)
-                .scan(queue, queue.primary(), EngineFixture.everything(), (messages, _) -> {
-                    if (found.isEmpty()) {
-                        assertThat(messages).hasSizeBetween(1, 1_000);
-                        engine.send(queue, "late");
-                        IntStream.range(0, 11).forEach(_ -> receive(queue, 100));
-                    }
-                    found.addAll(messages);
-                    return true;
-                });
+                .scan(
+                        queue,
+                        queue.primary(),
+                        EngineFixture.everything(),
+                        Deadline.after(Duration.ofHours(1)),
+                        (messages, _) -> {
+                            if (found.isEmpty()) {
+                                assertThat(messages).hasSizeBetween(1, 1_000);
+                                engine.send(queue, "late");
+                                IntStream.range(0, 11).forEach(_ -> receive(queue, 100));
+                            }
+                            found.addAll(messages);
+                            return true;
+                        });
 
         assertThat(found).hasSize(1_100).allMatch(message -> message.receiveCount() == 0);
     }

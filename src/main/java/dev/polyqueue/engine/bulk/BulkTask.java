@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param selected the number of messages
  * @param result the outcome so far
  * @param filter the search of a task that only {@linkplain BulkAction#SELECT selects}; otherwise empty
+ * @param failure why its messages could not be selected; null if there is no particular reason
  */
 public record BulkTask(
         String id,
@@ -28,7 +29,8 @@ public record BulkTask(
         long progressedAt,
         long selected,
         BulkResult result,
-        Map<String, String> filter) {
+        Map<String, String> filter,
+        @Nullable String failure) {
 
     public enum Status {
         /** More messages may be selected. */

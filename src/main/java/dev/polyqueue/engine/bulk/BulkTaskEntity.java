@@ -53,6 +53,7 @@ class BulkTaskEntity implements Task {
     private long changed;
     private long withoutSource;
     private String origin;
+    private String failure;
 
     @Convert(converter = JsonMapConverter.class)
     @ColumnTransformer(write = "?::jsonb")
@@ -94,6 +95,11 @@ class BulkTaskEntity implements Task {
     void enter(Status next, Instant now) {
         status = next;
         progressedAt = now;
+    }
+
+    void fail(String reason, Instant now) {
+        failure = reason;
+        enter(Status.FAILED, now);
     }
 
     /** @param rate messages per second, or null to keep the task's rate */
@@ -146,6 +152,7 @@ class BulkTaskEntity implements Task {
                 progressedAt.toEpochMilli(),
                 selected,
                 new BulkResult(done, changed, withoutSource),
-                filter);
+                filter,
+                failure);
     }
 }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DiskSpace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,9 @@ public class BulkTaskService {
     /** Nobody deletes a selection, so each queue keeps only this many. */
     private static final int MAX_SELECTIONS = 20;
 
+    /** About what a selection stores for each message, besides the name of its message group. */
+    private static final int POSITION_BYTES = 40;
+
     private final BulkTaskRepository repository;
     private final SelectedMessageRepository selected;
     private final BulkActionRunner actionRunner;
@@ -45,6 +49,7 @@ public class BulkTaskService {
     private final TaskRunner runner;
     private final QueueCache queues;
     private final ClockRegistry clocks;
+    private final DiskSpace disk;
 
     BulkTaskService(
             BulkTaskRepository repository,
@@ -53,7 +58,8 @@ public class BulkTaskService {
             ReplayRepository replays,
             TaskRunner runner,
             QueueCache queues,
-            ClockRegistry clocks) {
+            ClockRegistry clocks,
+            DiskSpace disk) {
         this.repository = repository;
         this.selected = selected;
         this.actionRunner = actionRunner;
@@ -61,6 +67,7 @@ public class BulkTaskService {
         this.runner = runner;
         this.queues = queues;
         this.clocks = clocks;
+        this.disk = disk;
     }
 
     /** Changes a few messages at once. Skips the rest if their consumer group is purged or deleted meanwhile. */
@@ -123,6 +130,7 @@ public class BulkTaskService {
      */
     @Transactional
     public BulkTask createSelection(Queue queue, ConsumerGroup consumerGroup, Map<String, String> filter) {
+        disk.require(POSITION_BYTES);
         repository.deleteAllByIdInBatch(repository.findIds(queue.id(), BulkAction.SELECT).stream()
                 .skip(MAX_SELECTIONS - 1)
                 .toList());
@@ -154,6 +162,12 @@ public class BulkTaskService {
      */
     @Transactional
     public boolean select(BulkTask task, List<MessagePosition> messages, int skipped) {
+        if (task.action() == BulkAction.SELECT) { // a delete must work on a full disk
+            disk.require(messages.stream()
+                    .mapToLong(
+                            message -> POSITION_BYTES + message.messageGroup().length())
+                    .sum());
+        }
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
             long before = entity.select(messages.size(), skipped, now());
             if (!messages.isEmpty()) {
@@ -189,8 +203,8 @@ public class BulkTaskService {
 
     /** Fails a task whose selection cannot be completed. The selected messages stay unchanged. */
     @Transactional
-    public void fail(BulkTask task) {
-        change(task.id(), Set.of(Status.SELECTING), entity -> entity.enter(Status.FAILED, now()));
+    public void fail(BulkTask task, @Nullable String reason) {
+        change(task.id(), Set.of(Status.SELECTING), entity -> entity.fail(reason, now()));
     }
 
     /**

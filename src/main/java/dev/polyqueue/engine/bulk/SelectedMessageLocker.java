@@ -57,10 +57,18 @@ class SelectedMessageLocker {
         Map<Long, MessagePosition> missing = new HashMap<>(selected);
         locked.forEach(message -> missing.remove(message.id()));
         Deadline deadline = Deadline.after(MAX_WAIT);
+        boolean hasSearched = false;
         while (!missing.isEmpty()) {
-            List<Current> moved = selection.evenIfReceived()
-                    ? repository.search(selection, missing.values())
-                    : meant(selection, selected, repository.follow(selection, missing.values()));
+            List<Current> moved =
+                    new ArrayList<>(meant(selection, selected, repository.follow(selection, missing.values())));
+            moved.forEach(message -> missing.remove(message.id()));
+            if (selection.evenIfReceived() && !missing.isEmpty()) {
+                moved.addAll(repository.search(selection, missing.values()));
+                if (!hasSearched) { // in a large queue, one search outlasts the wait
+                    deadline = Deadline.after(MAX_WAIT);
+                    hasSearched = true;
+                }
+            }
             missing.clear();
             moved.forEach(message -> missing.put(message.id(), message.position()));
             for (Current message : repository.lock(selection, missing.values())) {

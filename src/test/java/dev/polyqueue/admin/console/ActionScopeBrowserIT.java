@@ -192,7 +192,7 @@ class ActionScopeBrowserIT {
     }
 
     @Test
-    void aReleasedMessageIsNeitherShownAsTheBlockerNorSkipped() {
+    void aReleasedFirstMessageIsNotShownAsTheBlockerButSkippedWithItsBatch() {
         FifoQueue queue = FifoQueue.create("'visibilityInSeconds':600");
         queue.put("Ada", "a1", "a2", "a3");
         queue.hide(queue.get(2).get(0), 0).ok();
@@ -201,11 +201,11 @@ class ActionScopeBrowserIT {
         pages.seeTexts(".message-groups td.body", "a2");
 
         pages.press("Skip");
-        pages.seeTexts("dialog li", "a2");
+        pages.seeTexts("dialog li", "a1", "a2");
         pages.press("Skip");
 
-        pages.seeText("Deleted 1 message.");
-        assertThat(contents(queue.get("Ada"))).containsExactly("a1", "a3");
+        pages.seeText("Deleted 2 messages.");
+        assertThat(contents(queue.get("Ada"))).containsExactly("a3");
     }
 
     @Test

@@ -5,8 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.console.ArchivingQueue.Held;
 import dev.polyqueue.admin.console.ArchivingQueue.Kind;
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesServerPair;
 import java.util.List;
 import java.util.Map;
@@ -292,6 +298,27 @@ class SelectionIT {
         second.post("/orders/tasks" + account + "&selection=" + id, "{\"action\":\"delete\"}");
 
         await().until(() -> first.bodies("orders"), List.of("later")::equals);
+    }
+
+    @Test
+    void aFailedSelectionSaysWhy() {
+        open(Kind.SQS, "a");
+        String id = select("").substring("selection=".length());
+        assertThat(client.get(queue.path("/selections/" + id)).has("failure")).isFalse();
+        BulkTaskService tasks = TestServer.shared().bean(BulkTaskService.class);
+        Queue stored = TestServer.shared()
+                .bean(QueueCache.class)
+                .find(tasks.find(id).orElseThrow().queue())
+                .orElseThrow();
+        BulkTask selection = tasks.createSelection(stored, stored.primary(), Map.of());
+        BulkTask delete = tasks.create(stored, stored.primary(), BulkAction.DELETE, null, "");
+
+        tasks.fail(selection, "Too slow");
+        tasks.fail(delete, "Too slow");
+
+        assertThat(List.of("/selections/" + selection.id(), "/tasks/" + delete.id()))
+                .allSatisfy(path -> assertThat(client.get(queue.path(path)).toString())
+                        .contains("\"status\":\"failed\"", "\"failure\":\"Too slow\""));
     }
 
     @Test

@@ -29,7 +29,8 @@ class MigrationChecksumsTest {
             Map.entry("V8__pause.sql", "41d4405a"),
             Map.entry("V9__archive.sql", "41024001"),
             Map.entry("V10__idempotency_key.sql", "a276011a"),
-            Map.entry("V11__selection.sql", "e910288f"));
+            Map.entry("V11__selection.sql", "e910288f"),
+            Map.entry("V12__task_failure.sql", "6835997d"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -32,6 +32,7 @@ class SelectionController {
      * Records which messages match now. Takes the filters of {@code listMessages}, and changes no message, so viewers
      * may use it. Once its status is {@code selected}, pass its {@code id} to {@code createTask} or
      * {@code exportMessages}, as often as you like. A selection lasts a day, and each queue keeps its newest 20.
+     * It fails if the search takes more than 10 minutes, or if the disk is full.
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      */

@@ -56,8 +56,8 @@ public class SelectionService {
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
-        return SelectionView.of(selector.search(
-                () -> tasks.createSelection(queue, chosen, Map.copyOf(parameters)), queue, chosen, filter, false));
+        return SelectionView.of(selector.recordSelection(
+                () -> tasks.createSelection(queue, chosen, Map.copyOf(parameters)), queue, chosen, filter));
     }
 
     SelectionView show(QueueReference reference, String id) {

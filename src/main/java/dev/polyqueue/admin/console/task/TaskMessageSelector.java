@@ -5,19 +5,23 @@ import dev.polyqueue.admin.console.task.TaskScope.Verdict;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageScanService;
 import dev.polyqueue.engine.message.search.Reread;
+import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -42,6 +47,11 @@ final class TaskMessageSelector {
 
     /** Each can hold two database connections. */
     private static final int MAX_RUNNING = 4;
+
+    /** Viewers may make selections, and must leave turns for the operators' tasks. */
+    private static final int MAX_SELECTIONS = 2;
+
+    private static final Duration MAX_SCAN = Duration.ofMinutes(10);
 
     /** Passes on all messages, and returns false if the sink has stopped it. */
     @FunctionalInterface
@@ -61,6 +71,7 @@ final class TaskMessageSelector {
     private final Executor executor;
     private final Duration maxWait;
     private final Semaphore turns = new Semaphore(MAX_RUNNING, true);
+    private final Semaphore selectionTurns = new Semaphore(MAX_SELECTIONS, true);
 
     TaskMessageSelector(
             BulkTaskService tasks,
@@ -83,6 +94,21 @@ final class TaskMessageSelector {
      */
     BulkTask search(
             Supplier<BulkTask> create, Queue queue, ConsumerGroup group, ConsoleMessageFilter filter, boolean start) {
+        return search(create, queue, group, filter, start, List.of(turns));
+    }
+
+    /** Like {@link #search}, for a task that only selects. */
+    BulkTask recordSelection(Supplier<BulkTask> create, Queue queue, ConsumerGroup group, ConsoleMessageFilter filter) {
+        return search(create, queue, group, filter, false, List.of(selectionTurns, turns));
+    }
+
+    private BulkTask search(
+            Supplier<BulkTask> create,
+            Queue queue,
+            ConsumerGroup group,
+            ConsoleMessageFilter filter,
+            boolean start,
+            List<Semaphore> needed) {
         SearchCriteria all =
                 filter.withOrder(SearchOrder.FIRST_SENT_FIRST, false).criteria();
         Predicate<FoundMessage> matches = found -> filter.exact().test(found.message());
@@ -90,10 +116,12 @@ final class TaskMessageSelector {
                 create,
                 all,
                 start,
+                needed,
                 sink -> scanner.scan(
                         queue,
                         group,
                         all,
+                        Deadline.after(MAX_SCAN),
                         (messages, now) ->
                                 sink.add(messages.stream().filter(matches).toList(), 0, now)));
     }
@@ -101,7 +129,7 @@ final class TaskMessageSelector {
     /** Like {@link #search}, for the messages of a selection. Those that were received since count as skipped. */
     BulkTask copy(
             Supplier<BulkTask> create, Queue queue, SelectionReader selection, SearchCriteria searched, boolean start) {
-        return begin(create, searched, start, sink -> {
+        return begin(create, searched, start, List.of(turns), sink -> {
             while (selection.hasNext()) {
                 Reread step = selection.next(false);
                 if (!sink.add(step.messages(), step.skipped(), clocks.now(queue.account()))) {
@@ -112,23 +140,29 @@ final class TaskMessageSelector {
         });
     }
 
-    private BulkTask begin(Supplier<BulkTask> create, SearchCriteria searched, boolean start, Source source) {
+    private BulkTask begin(
+            Supplier<BulkTask> create, SearchCriteria searched, boolean start, List<Semaphore> needed, Source source) {
         CountDownLatch begun = new CountDownLatch(1);
+        List<Semaphore> held = new ArrayList<>();
+        Deadline deadline = Deadline.after(maxWait);
         try {
-            if (!turns.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new OverloadedException();
-            }
             BulkTask task;
             try {
+                for (Semaphore turn : needed) {
+                    if (!turn.tryAcquire(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
+                        throw new OverloadedException();
+                    }
+                    held.add(turn);
+                }
                 task = create.get();
                 TaskScope scope = new TaskScope(task.action(), searched);
-                executor.execute(() -> select(task, scope, start, source, begun));
-            } catch (RuntimeException failure) {
-                turns.release();
+                executor.execute(() -> select(task, scope, start, source, begun, held));
+            } catch (RuntimeException | InterruptedException failure) {
+                held.forEach(Semaphore::release);
                 throw failure;
             }
             if (!begun.await(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
-                tasks.fail(task);
+                tasks.fail(task, null);
             }
             return task;
         } catch (InterruptedException interrupted) {
@@ -136,7 +170,8 @@ final class TaskMessageSelector {
         }
     }
 
-    private void select(BulkTask task, TaskScope scope, boolean start, Source source, CountDownLatch begun) {
+    private void select(
+            BulkTask task, TaskScope scope, boolean start, Source source, CountDownLatch begun, List<Semaphore> held) {
         try {
             boolean isComplete = source.feed((messages, skipped, now) -> {
                 begun.countDown();
@@ -155,10 +190,17 @@ final class TaskMessageSelector {
             }
         } catch (RuntimeException e) {
             log.warn("Cannot select the messages for a task of {}", task.queue().name(), e);
-            tasks.fail(task);
+            tasks.fail(task, reason(e));
         } finally {
             begun.countDown();
-            turns.release();
+            held.forEach(Semaphore::release);
         }
+    }
+
+    private static @Nullable String reason(RuntimeException failure) {
+        if (failure instanceof ScanAbortedException) {
+            return failure.getMessage();
+        }
+        return Outage.of(failure) == Outage.DISK_FULL ? Outage.explain(failure) : null;
     }
 }

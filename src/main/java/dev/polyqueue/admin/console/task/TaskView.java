@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param group the consumer group that holds the messages
  * @param progressed when the task last made progress. Like {@code now}, it is on the server's clock
  * @param selected the number of messages, which grows while they are being selected
+ * @param failure why the messages could not be selected; absent if there is no particular reason
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TaskView(
@@ -30,6 +31,7 @@ public record TaskView(
         Instant now,
         @Nullable Integer perSecond,
         long selected,
+        @Nullable String failure,
         @JsonUnwrapped BulkResult result) {
 
     /** @param now the time on the server's clock */
@@ -44,6 +46,7 @@ public record TaskView(
                 Instant.ofEpochMilli(now),
                 task.perSecond(),
                 task.selected(),
+                task.failure(),
                 task.result());
     }
 }

@@ -1,8 +1,10 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.DiskSpace;
 import java.util.List;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -10,8 +12,8 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Finds all messages that match at one moment, however long that takes. Its steps share a snapshot, so it finds no
- * message twice, misses none that moves, and sees nothing that happens later.
+ * Finds all messages that match at one moment. Its steps share a snapshot, so it finds no message twice,
+ * misses none that moves, and sees nothing that happens later.
  */
 @Service
 public class MessageScanService {
@@ -30,12 +32,15 @@ public class MessageScanService {
 
     private final MessageSearchService search;
     private final ClockRegistry clocks;
+    private final DiskSpace disk;
     private final TransactionTemplate snapshot;
     private final TransactionTemplate outside;
 
-    MessageScanService(MessageSearchService search, ClockRegistry clocks, PlatformTransactionManager manager) {
+    MessageScanService(
+            MessageSearchService search, ClockRegistry clocks, DiskSpace disk, PlatformTransactionManager manager) {
         this.search = search;
         this.clocks = clocks;
+        this.disk = disk;
         this.snapshot = new TransactionTemplate(manager);
         snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         snapshot.setReadOnly(true);
@@ -43,8 +48,13 @@ public class MessageScanService {
         outside.setPropagationBehavior(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
     }
 
-    /** Holds a connection until it ends, and is not retried. Returns false if the visitor has stopped it. */
-    public boolean scan(Queue queue, ConsumerGroup consumerGroup, SearchCriteria criteria, Visitor visitor) {
+    /**
+     * Holds a connection until it ends, and is not retried. Returns false if the visitor has stopped it.
+     *
+     * @throws ScanAbortedException after the deadline, or if the archive must make room for sends
+     */
+    public boolean scan(
+            Queue queue, ConsumerGroup consumerGroup, SearchCriteria criteria, Deadline deadline, Visitor visitor) {
         return Boolean.TRUE.equals(snapshot.execute(_ -> {
             // Any read takes the snapshot. With an earlier time, its newest messages would seem delayed
             search.groupsWithMessages(List.of(queue));
@@ -56,8 +66,22 @@ public class MessageScanService {
                     return false;
                 }
                 position = step.end();
+                if (position != null) {
+                    checkMayContinue(criteria, deadline);
+                }
             } while (position != null);
             return true;
         }));
+    }
+
+    /** The snapshot keeps deleted rows from being vacuumed, and its locks keep the archives from being emptied. */
+    private void checkMayContinue(SearchCriteria criteria, Deadline deadline) {
+        if (deadline.hasPassed()) {
+            throw new ScanAbortedException("The search took more than "
+                    + deadline.length().toMinutes() + " minutes. Choose a shorter period, or one state");
+        }
+        if (criteria.state() == MessageState.ARCHIVED && disk.isAboutToRefuse() && disk.spare() < 0) {
+            throw new ScanAbortedException("The disk is nearly full, so the archive is being emptied");
+        }
     }
 }

@@ -1,0 +1,9 @@
+package dev.polyqueue.engine.message.search;
+
+/** A scan had to give up its snapshot. The message tells the user why. */
+public final class ScanAbortedException extends RuntimeException {
+
+    public ScanAbortedException(String reason) {
+        super(reason);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.polyqueue.admin.console.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.search.MessageScanService;
+import dev.polyqueue.engine.message.search.ScanAbortedException;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TaskMessageSelectorTest {
+
+    private final BulkTaskService tasks = mock();
+    private final MessageScanService scanner = mock();
+    private final BulkTask task = mock();
+    private final ConsoleMessageFilter all = ConsoleMessageFilter.of(Map.of(), mock());
+    private final List<Runnable> running = new ArrayList<>();
+    private final TaskMessageSelector selector = new TaskMessageSelector(
+            tasks, scanner, mock(), new DatabaseTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO), running::add);
+
+    private void select() {
+        selector.recordSelection(() -> task, mock(), mock(), all);
+    }
+
+    private void delete() {
+        selector.search(() -> task, mock(), mock(), all, true);
+    }
+
+    @Test
+    void selectionsLeaveTurnsForTasks() {
+        select();
+        select();
+        assertThatThrownBy(this::select).isInstanceOf(OverloadedException.class);
+        delete();
+        delete();
+        assertThatThrownBy(this::delete).isInstanceOf(OverloadedException.class);
+
+        running.removeFirst().run();
+        delete();
+        assertThatThrownBy(this::select).isInstanceOf(OverloadedException.class);
+        running.removeLast().run();
+        select();
+
+        assertThat(running).hasSize(4);
+    }
+
+    @Test
+    void anAbortedScanFailsItsTaskWithTheReason() {
+        QueueKey queue = mock();
+        when(task.queue()).thenReturn(queue);
+        when(scanner.scan(any(), any(), any(), any(), any())).thenThrow(new ScanAbortedException("Too slow"));
+
+        select();
+        running.getFirst().run();
+
+        verify(tasks).fail(task, "Too slow");
+    }
+}
