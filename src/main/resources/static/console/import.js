@@ -1,9 +1,11 @@
 import { Component } from './preact.module.js';
 import { Change } from './change.js';
 import { closeLink, reveal, tags } from './elements.js';
+import { withLabels } from './form.js';
 import { count, messages } from './format.js';
 import { focusPanel } from './keys.js';
 import { linesOf } from './lines.js';
+import { MESSAGE_LABELS } from './message-fields.js';
 import { recipients } from './recipients.js';
 import { address, NEW } from './route.js';
 import { capitalized, groupWords } from './states.js';
@@ -298,7 +300,9 @@ export class ImportPanel extends Component {
       refusals.length > 0 &&
         ul(
           { class: 'refusals' },
-          refusals.map(({ line, message }) => li({ key: line }, span(`Line ${count(line)}`), message)),
+          refusals.map(({ line, message }) =>
+            li({ key: line }, span(`Line ${count(line)}`), withLabels(message, MESSAGE_LABELS)),
+          ),
           refused > refusals.length && li(span('…'), `and ${count(refused - refusals.length)} more`),
         ),
     );

@@ -59,6 +59,15 @@ class ImportBrowserIT {
     }
 
     @Test
+    void aRejectedLineIsExplainedInTheConsolesWords(@TempDir Path folder) throws IOException {
+        client.createQueue("q");
+
+        load("q", folder, "{}", "UTF-8");
+
+        pages.seeText("The request must contain “Body”.");
+    }
+
+    @Test
     void aBlankLineAfterAFullPartIsNoError(@TempDir Path folder) throws IOException {
         client.createQueue("q");
 
