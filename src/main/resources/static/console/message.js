@@ -66,6 +66,8 @@ export class MessagePanel extends Component {
     }
     const { state, visibleAt } = message;
     const isHidden = state === 'inFlight' || state === 'delayed';
+    const hasAttempts = state !== 'gone' && message.attempts?.length > 0;
+    const events = message.history?.filter(({ type }) => !hasAttempts || !OF_ATTEMPTS.includes(type));
     const holder = state === 'inFlight' && message.attempts?.at(-1)?.consumer;
     return article(
       { class: 'message', tabindex: -1, 'aria-label': 'Message' },
@@ -108,8 +110,8 @@ export class MessagePanel extends Component {
             ]),
           ),
         ),
-      state !== 'gone' && message.attempts?.length > 0 && attemptList(message.attempts),
-      message.history?.length > 0 && section(history(message.history, this.props.queue.consumerGroupCount > 1)),
+      hasAttempts && attemptList(message.attempts),
+      events?.length > 0 && section(history(events, this.props.queue.consumerGroupCount > 1)),
       section(h2('Details'), this.facts(message, clock)),
       Object.keys(message.systemAttributes ?? {}).length > 0 &&
         section(
@@ -231,17 +233,6 @@ function envelope(body) {
   }
 }
 
-/** Says how many of its allowed receives a dead letter had used. They may have happened on another server. */
-function usedReceives(events, { number, consumerGroup, maxReceiveCount: max }) {
-  const last = events.findLast(
-    (event) => event.type === 'received' && event.number < number && event.consumerGroup === consumerGroup,
-  );
-  const allowed = `${count(max)} ${max === 1 ? 'receive' : 'receives'}`;
-  return last?.receiveCount >= max
-    ? ` after ${count(last.receiveCount)} of ${allowed}`
-    : `, with a limit of ${allowed}`;
-}
-
 const EVENTS = {
   published: 'Published',
   sent: 'Sent',
@@ -262,13 +253,17 @@ const EVENTS = {
   purged: 'Purged',
 };
 
-/** Formats a time, and adds the date if it differs from that of the previous time. */
-function momentAfter(before, time) {
-  const [first, second] = [new Date(before), new Date(time)];
-  return first.toDateString() === second.toDateString()
-    ? second.toLocaleTimeString()
-    : second.toLocaleString(undefined, { day: 'numeric', month: 'short', hour: 'numeric', minute: 'numeric' });
-}
+/** The events that a message's stored attempts tell too. */
+const OF_ATTEMPTS = [
+  'received',
+  'extended',
+  'released',
+  'lateDelete',
+  'lateExtension',
+  'invokeFailed',
+  'pushFailed',
+  'deadLettered',
+];
 
 /** The consumer groups that got the message, such as " (billing, review)". */
 const recipientsOf = ({ consumerGroup, consumerGroups = [consumerGroup] }) => ` (${consumerGroups.join(', ')})`;
@@ -278,22 +273,17 @@ function history(events, hasGroups) {
     h2('History on this server'),
     ol(
       { class: 'history' },
-      events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount }, i) =>
+      events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue }, i) =>
         li(
           { key: number, class: type },
           when(time, new Date(time).toLocaleTimeString()),
           div(
             EVENTS[type] ?? type,
             deadLetterQueue && ` ${deadLetterQueue}`,
-            maxReceiveCount && usedReceives(events, events[i]),
             (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
             type === 'sent' && hasGroups && recipientsOf(events[i]),
             type === 'extended' && ` to ${Math.round((Date.parse(visibleAt) - Date.parse(time)) / 1000)} s`,
             client && ` by ${client}`,
-            ' ',
-            visibleAt &&
-              (type === 'received' || type === 'extended') &&
-              small('until ', when(visibleAt, momentAfter(time, visibleAt))),
             type !== 'published' && reasonList(events[i], 'note'),
           ),
         ),

@@ -56,7 +56,7 @@ class DeadLettersBrowserIT {
         });
         pages.open("SQS/" + client.account + "/us-east-1/failed");
         pages.see(By.cssSelector(".list a.row")).click();
-        pages.seeText("after 1 of 1 receive");
+        pages.seeText("Receive 1 by");
         pages.picture("dead-letter");
         pages.see(By.linkText("Causes")).click();
         pages.press("error");
@@ -94,7 +94,7 @@ class DeadLettersBrowserIT {
     }
 
     @Test
-    void aShortenedTimeoutIsShownAsAChangeInTheCauseAndTheHistory() {
+    void aShortenedTimeoutIsShownAsAChangeInTheCauseAndOnceInTheAttempts() {
         client.createQueue("failed");
         String queue = client.createQueueWithDeadLetters("shop", "failed");
         client.sendJson("POST", "/_polyqueue/clock/freeze?account=" + client.account, "");
@@ -113,8 +113,7 @@ class DeadLettersBrowserIT {
         pages.see(By.cssSelector(".list a.row")).click();
 
         assertThat(pages.see(By.cssSelector(".attempts")).getText()).contains("Timeout changed to 1 min");
-        assertThat(pages.see(By.cssSelector(".history .extended")).getText())
-                .containsPattern("Visibility timeout changed to 60 s\\s+until ");
+        assertThat(pages.texts(".history:not(.attempts) > li > div")).containsExactly("Sent to shop");
         assertThat(pages.see(By.cssSelector(".message .cause")).getText())
                 .contains("The consumer changed the timeout", "to 60 s, and never deleted it");
     }
