@@ -1532,7 +1532,7 @@ paths:
       tags:
       - Messages
       summary: Records which messages match now
-      description: "Takes the filters of `listMessages`, and changes no message, so viewers may use it. Once its status is `selected`, pass its `id` to `createTask` or `exportMessages`, as often as you like. A selection lasts a day, and each queue keeps its newest 20."
+      description: "Takes the filters of `listMessages`, and changes no message, so viewers may use it. Once its status is `selected`, pass its `id` to `createTask` or `exportMessages`, as often as you like. A selection lasts a day, and each queue keeps its newest 20. It fails if the search takes more than 10 minutes, or if the disk is full."
       operationId: createSelection
       parameters:
       - name: queue
@@ -5360,6 +5360,9 @@ components:
           type: integer
           format: int64
           description: "The number of messages, which grows while they are being recorded"
+        failure:
+          type: string
+          description: Why the messages could not be selected; absent if there is no particular reason
       required:
       - id
       - selected
@@ -5734,6 +5737,9 @@ components:
           type: integer
           format: int64
           description: "The number of messages, which grows while they are being selected"
+        failure:
+          type: string
+          description: Why the messages could not be selected; absent if there is no particular reason
         done:
           type: integer
           format: int64
