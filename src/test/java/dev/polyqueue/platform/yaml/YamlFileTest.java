@@ -6,6 +6,7 @@ import dev.polyqueue.testing.TestSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -161,6 +162,7 @@ class YamlFileTest {
 
     /** A request is parsed twice, so it must also agree with a file. */
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
     void noTextCrashesOrHangsTheReader() {
         Random random = new Random(130);
         int accepted = 0;
