@@ -194,7 +194,7 @@ export class QueueScreen extends Component {
     const isMoving = redrive && isRunning(redrive);
     const place = { api: this.api, queue, clock: this.clock };
     const part = this.isGroupPage() ? this.group() : undefined;
-    const holdsDeadLetters = api === 'OCI' ? part?.deadLettersOf : sources.length > 0 || this.state.hasDeadLetters;
+    const holdsDeadLetters = sources.length > 0 || (api === 'OCI' ? part?.deadLettersOf : this.state.hasDeadLetters);
     const isPaused = queue.pauses.some(({ group }) => group === part?.name);
     return [
       div(
