@@ -322,6 +322,16 @@ class SelectionIT {
     }
 
     @Test
+    void aSelectionsFiltersAreBounded() {
+        open(Kind.SQS, "a");
+
+        assertThat(export(select("source=" + "x".repeat(30_000)))).isEmpty();
+        assertThat(client.change("POST", queue.path("/selections?source=" + "x".repeat(32_000)), "")
+                        .body())
+                .contains("must not be longer than 32000 characters");
+    }
+
+    @Test
     void anEmptySelectionHasAnEmptyExport() {
         open(Kind.SQS, "a");
         String selection = select("attribute.color=red");

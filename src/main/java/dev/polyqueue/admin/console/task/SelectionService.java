@@ -30,6 +30,9 @@ public class SelectionService {
     private static final Set<String> WITH_SELECTION =
             Set.of("api", "account", "region", "group", "selection", "except");
 
+    /** A selection stores its filters, and any viewer can make one. */
+    private static final int MAX_FILTER_CHARS = 32_000;
+
     private final QueueCatalog catalog;
     private final BulkTaskService tasks;
     private final TaskMessageSelector selector;
@@ -53,6 +56,10 @@ public class SelectionService {
     }
 
     SelectionView create(QueueReference reference, Map<String, String> parameters, @Nullable String group) {
+        if (parameters.toString().length() > MAX_FILTER_CHARS) {
+            throw new InvalidRequestException(
+                    "A selection's filters must not be longer than " + MAX_FILTER_CHARS + " characters in all");
+        }
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
