@@ -241,6 +241,13 @@ public class BulkTaskService {
         return repository.findById(id).map(BulkTaskEntity::toBulkTask);
     }
 
+    /** @param isSelection whether the wanted task only selects. The two kinds cannot stand in for each other */
+    @Transactional(readOnly = true)
+    public Optional<BulkTask> find(Queue queue, String id, boolean isSelection) {
+        return find(id).filter(task -> task.queue().equals(queue.key()))
+                .filter(task -> (task.action() == BulkAction.SELECT) == isSelection);
+    }
+
     /**
      * Reads the next messages of a task that only selects. Empty at the end, and after the task was deleted.
      *

@@ -115,9 +115,7 @@ class ConsoleTaskService {
     }
 
     private BulkTask find(Queue queue, String id) {
-        return tasks.find(id)
-                .filter(task ->
-                        task.action() != BulkAction.SELECT && task.queue().equals(queue.key()))
+        return tasks.find(queue, id, false)
                 .orElseThrow(() -> InvalidRequestException.notFound("The queue has no task " + id));
     }
 

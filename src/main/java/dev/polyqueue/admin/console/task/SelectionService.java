@@ -6,7 +6,6 @@ import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -72,10 +71,7 @@ public class SelectionService {
     }
 
     private BulkTask find(Queue queue, String id) {
-        return tasks.find(id)
-                .filter(task ->
-                        task.action() == BulkAction.SELECT && task.queue().equals(queue.key()))
-                .orElseThrow(SelectionService::expired);
+        return tasks.find(queue, id, true).orElseThrow(SelectionService::expired);
     }
 
     static InvalidRequestException expired() {
