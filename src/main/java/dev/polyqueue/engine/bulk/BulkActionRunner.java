@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveRepository;
 import dev.polyqueue.engine.message.archive.Archiving;
+import dev.polyqueue.engine.message.archive.LatestReplayRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -37,6 +38,7 @@ class BulkActionRunner {
     private final ArchiveRepository archives;
     private final ArchivePolicy policy;
     private final MessageReplayer replayer;
+    private final LatestReplayRepository replays;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
@@ -47,6 +49,7 @@ class BulkActionRunner {
             ArchiveRepository archives,
             ArchivePolicy policy,
             MessageReplayer replayer,
+            LatestReplayRepository replays,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.selected = selected;
@@ -55,6 +58,7 @@ class BulkActionRunner {
         this.archives = archives;
         this.policy = policy;
         this.replayer = replayer;
+        this.replays = replays;
         this.commitOrder = commitOrder;
         this.observer = observer;
     }
@@ -159,19 +163,10 @@ class BulkActionRunner {
             return new BulkStep(List.of(), List.of(), new BulkResult(0, 0, messages.size()));
         }
         List<MessagePosition> locked = inOrder(messages, locker.lock(selection, messages, now));
-        BulkStep step = step(
-                messages,
-                locked,
-                selected.returnToConsumerGroup(
-                        queue,
-                        selection.consumerGroup().id(),
-                        target.get().id(),
-                        locked,
-                        visibleBy(selection, now),
-                        now));
-        List<Moved> moved = step.done().stream()
-                .map(message -> new Moved(message.id(), message.id(), queue, target.get()))
-                .toList();
+        List<Moved> moved = selected.returnToConsumerGroup(
+                queue, selection.consumerGroup().id(), target.get(), locked, visibleBy(selection, now), now);
+        replays.recordRedriven(moved, now);
+        BulkStep step = step(messages, locked, moved.stream().map(Moved::id).collect(Collectors.toSet()));
         return new BulkStep(step.done(), moved, step.result());
     }
 

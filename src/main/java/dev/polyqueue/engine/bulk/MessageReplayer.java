@@ -85,11 +85,7 @@ class MessageReplayer {
         if (!chosen.isEmpty()) {
             disk.require(bytes);
             try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
-                repository.record(
-                        selection,
-                        chosen,
-                        send(selection.queue(), repository.read(selection, chosen)),
-                        clocks.service().now());
+                repository.record(selection, chosen, send(selection.queue(), repository.read(selection, chosen)));
             }
         }
         return new BulkStep(chosen, List.of(), new BulkResult(chosen.size(), handled - chosen.size(), 0));

@@ -11,6 +11,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReplayOrigin;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.archive.LatestReplayRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
@@ -21,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -61,7 +64,7 @@ class ReplayRepository {
 
     /**
      * For a standard queue. Deliveries have no index on their ID, so it looks where the replay was sent to, where it
-     * was last moved to, and among the received messages.
+     * was last moved to, and among the received messages. In OCI, that move can be from before a redrive.
      */
     private static final String ALREADY_REPLAYED = MessageSql.expand("""
             SELECT key.origin_id FROM ${withLatest}
@@ -72,8 +75,11 @@ class ReplayRepository {
             WHERE latest.recorded_at >= :requestedAt
                OR (SELECT true FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND bucket = coalesce(moved.bucket, original.bucket)
-                     AND visible_at = coalesce(moved.visible_at, latest.sent_at) AND id = latest.replay_key
+                     AND bucket = original.bucket AND visible_at = latest.sent_at AND id = latest.replay_key
+                   LIMIT 1)
+               OR (SELECT true FROM delivery
+                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                     AND bucket = moved.bucket AND visible_at = moved.visible_at AND id = latest.replay_key
                    LIMIT 1)
                OR latest.replay_key IN (
                    SELECT id FROM delivery
@@ -102,13 +108,6 @@ class ReplayRepository {
             ORDER BY key.number
             """, SELECTED);
 
-    private static final String RECORD = """
-            INSERT INTO latest_replay (queue_id, consumer_group_id, origin_id, replay_key, sent_at, recorded_at)
-            VALUES (:queueId, :consumerGroupId, unnest(:originId::int8[]), unnest(:replayKey::int8[]), :sentAt, :now)
-            ON CONFLICT (consumer_group_id, origin_id, queue_id) DO UPDATE
-            SET replay_key = EXCLUDED.replay_key, sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
-            """;
-
     private static final String COUNT = MessageSql.expand("""
             WITH found AS MATERIALIZED (
               SELECT original.row_id FROM ${selected}
@@ -121,9 +120,11 @@ class ReplayRepository {
     private static final String MESSAGE_GROUP = "MessageGroupId";
 
     private final JdbcClient jdbc;
+    private final LatestReplayRepository latest;
 
-    ReplayRepository(JdbcClient jdbc) {
+    ReplayRepository(JdbcClient jdbc, LatestReplayRepository latest) {
         this.jdbc = jdbc;
+        this.latest = latest;
     }
 
     /** Locks the messages that are as they were selected, and returns their sizes by ID. */
@@ -178,19 +179,19 @@ class ReplayRepository {
                 null);
     }
 
-    /**
-     * @param replays one for each message, all sent at the same time
-     * @param now the time on the service's clock
-     */
-    void record(Selection selection, List<MessagePosition> messages, List<SentMessage> replays, long now) {
+    /** @param replays one for each message, all sent at the same time */
+    void record(Selection selection, List<MessagePosition> messages, List<SentMessage> replays) {
         sql(COUNT, selection, messages).update();
-        sql(RECORD, selection, messages)
-                .param("now", now)
-                .param("sentAt", replays.getFirst().sentAt())
-                .param(
-                        "replayKey",
-                        longs(replays, selection.queue().isFifo() ? SentMessage::sequence : SentMessage::id))
-                .update();
+        SortedMap<Long, Long> keys = new TreeMap<>();
+        for (int i = 0; i < messages.size(); i++) {
+            SentMessage replay = replays.get(i);
+            keys.put(messages.get(i).originId(), selection.queue().isFifo() ? replay.sequence() : replay.id());
+        }
+        latest.record(
+                selection.queue().id(),
+                selection.consumerGroup().id(),
+                keys,
+                replays.getFirst().sentAt());
     }
 
     private StatementSpec sql(String statement, Selection selection, List<MessagePosition> messages) {

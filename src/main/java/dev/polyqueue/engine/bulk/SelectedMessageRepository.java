@@ -6,6 +6,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.DeliveryAttempt.End;
+import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.PackedAttempts;
 import dev.polyqueue.engine.message.archive.ArchiveSql;
 import dev.polyqueue.engine.message.archive.Archiving;
@@ -16,6 +17,8 @@ import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
+import dev.polyqueue.engine.message.store.PackedAttributes;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.HashSet;
@@ -63,7 +66,8 @@ class SelectedMessageRepository {
 
     // Locks both consumer groups against a purge. Messages that were moved to a purged group would be lost, and those
     // that were moved out of one would come back.
-    private static final String RETURN_TO_GROUP = MessageSql.expand("""
+    private static final String RETURN_TO_GROUP =
+            MessageSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
               WHERE visible_at <= :visibleBy AND EXISTS (
@@ -82,8 +86,8 @@ class SelectedMessageRepository {
                    NULL::int8 AS first_received_at, NULL::text AS source, NULL::int8 AS change_id,
                    NULL::bool AS unconfirmed, NULL::bytea AS attempts
             FROM removed
-            RETURNING id
-            """);
+            RETURNING id, ${systemPart} AS attributes
+            """, Map.of("systemPart", PackedAttributes.OCI_SYSTEM_PART));
 
     private static final String FIFO_DELETE = MessageSql.expand("""
             WITH gone AS (
@@ -294,25 +298,30 @@ class SelectedMessageRepository {
     }
 
     /**
-     * Moves dead letters back to the group that they come from, as new messages, and returns their ids.
+     * Moves dead letters back to the group that they come from, as new messages with the same IDs.
      *
      * @param visibleBy leaves out those that are hidden until after this time
      */
-    Set<Long> returnToConsumerGroup(
+    List<Moved> returnToConsumerGroup(
             Queue queue,
             int consumerGroupId,
-            int targetConsumerGroupId,
+            ConsumerGroup target,
             List<MessagePosition> seen,
             long visibleBy,
             long now) {
-        return ids(standard(
-                sql(RETURN_TO_GROUP, queue, seen)
-                        .param("sourceConsumerGroupId", consumerGroupId)
-                        .param("targetConsumerGroupId", targetConsumerGroupId)
-                        .param("visibleBy", visibleBy)
-                        .param("now", now),
-                consumerGroupId,
-                seen));
+        return standard(
+                        sql(RETURN_TO_GROUP, queue, seen)
+                                .param("sourceConsumerGroupId", consumerGroupId)
+                                .param("targetConsumerGroupId", target.id())
+                                .param("visibleBy", visibleBy)
+                                .param("now", now),
+                        consumerGroupId,
+                        seen)
+                .query((row, _) -> {
+                    long id = row.getLong("id");
+                    return new Moved(id, id, queue, target, 0, PackedAttributes.replayOf(row.getBytes("attributes")));
+                })
+                .list();
     }
 
     /** Begins a statement that joins message keys. Each key includes the queue, so that Citus uses the index. */
@@ -343,9 +352,5 @@ class SelectedMessageRepository {
         Set<Long> changed = new HashSet<>(change.get());
         groups.updateHeads(keys, now);
         return changed;
-    }
-
-    private static Set<Long> ids(StatementSpec change) {
-        return new HashSet<>(change.query(ID).list());
     }
 }

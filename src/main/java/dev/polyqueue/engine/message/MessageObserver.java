@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Observes what happens to messages on this server. Many threads call it on the hottest paths, so it must return
@@ -53,12 +54,20 @@ public interface MessageObserver {
      * @param id its former ID
      * @param newId its current ID
      * @param consumerGroup the destination's consumer group that now holds it
+     * @param sequence its current sequence number in a FIFO queue, else 0
+     * @param replayOf null unless it is a replay
      */
-    record Moved(long id, long newId, Queue destination, ConsumerGroup consumerGroup) {
+    record Moved(
+            long id,
+            long newId,
+            Queue destination,
+            ConsumerGroup consumerGroup,
+            long sequence,
+            @Nullable ReplayOrigin replayOf) {
 
         /** A message that is now in the primary consumer group. */
-        public Moved(long id, long newId, Queue destination) {
-            this(id, newId, destination, destination.primary());
+        public Moved(long id, long newId, Queue destination, long sequence, @Nullable ReplayOrigin replayOf) {
+            this(id, newId, destination, destination.primary(), sequence, replayOf);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
+import dev.polyqueue.engine.message.archive.LatestReplayRepository;
 import dev.polyqueue.engine.message.deadletter.move.DeadLetterMover;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.FifoKey;
@@ -17,6 +18,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.standard.NewDelivery;
+import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MovableMessageRepository.Removed;
@@ -26,6 +28,8 @@ import dev.polyqueue.engine.transaction.DiskSpace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
@@ -41,6 +45,7 @@ public class MessageTransfer {
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
     private final DeadLetterMover deadLetters;
+    private final LatestReplayRepository replays;
     private final UniqueIdGenerator ids;
     private final MemoryBudget memory;
     private final DiskSpace disk;
@@ -51,6 +56,7 @@ public class MessageTransfer {
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
             DeadLetterMover deadLetters,
+            LatestReplayRepository replays,
             UniqueIdGenerator ids,
             MemoryBudget memory,
             DiskSpace disk) {
@@ -59,6 +65,7 @@ public class MessageTransfer {
         this.fifo = fifo;
         this.messageGroups = messageGroups;
         this.deadLetters = deadLetters;
+        this.replays = replays;
         this.ids = ids;
         this.memory = memory;
         this.disk = disk;
@@ -117,6 +124,7 @@ public class MessageTransfer {
                 throw new QueueChangedException();
             }
         }
+        replays.recordRedriven(moved, now);
         return moved;
     }
 
@@ -142,7 +150,11 @@ public class MessageTransfer {
         for (Removed removed : repository.remove(source, messages)) {
             DeliveryRow row = removed.row();
             Moved message = new Moved(
-                    row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
+                    row.id(),
+                    ids.next(),
+                    destinations.find(row.source()).orElseThrow(),
+                    0,
+                    PackedAttributes.replayOf(row.attributes()));
             moved.add(message);
             rows.add(
                     NewDelivery.redriven(row, removed.messageGroupHash(), message.destination(), message.newId(), now));
@@ -157,15 +169,23 @@ public class MessageTransfer {
             List<MoveCandidate> messages,
             DestinationResolver destinations,
             long now) {
-        List<NewFifoDelivery> rows = new ArrayList<>();
+        List<FifoRow> removed = removeFifo(source, from, messages, now);
+        List<NewFifoDelivery> rows = removed.stream()
+                .map(row -> NewFifoDelivery.redriven(
+                        row, destinations.find(row.source()).orElseThrow(), ids.next(), now))
+                .toList();
+        Map<Long, Long> sequences = fifo.append(rows);
         List<Moved> moved = new ArrayList<>();
-        for (FifoRow row : removeFifo(source, from, messages, now)) {
-            Queue destination = destinations.find(row.source()).orElseThrow();
-            NewFifoDelivery redriven = NewFifoDelivery.redriven(row, destination, ids.next(), now);
-            moved.add(new Moved(row.id(), redriven.id(), destination));
-            rows.add(redriven);
+        for (int i = 0; i < rows.size(); i++) {
+            FifoRow row = removed.get(i);
+            long newId = rows.get(i).id();
+            moved.add(new Moved(
+                    row.id(),
+                    newId,
+                    destinations.find(row.source()).orElseThrow(),
+                    Objects.requireNonNull(sequences.get(newId)),
+                    PackedAttributes.replayOf(row.attributes())));
         }
-        fifo.append(rows);
         return moved;
     }
 

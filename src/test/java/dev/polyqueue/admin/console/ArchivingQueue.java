@@ -103,6 +103,33 @@ final class ArchivingQueue implements AutoCloseable {
         return queue;
     }
 
+    /** Its messages become dead letters after one receive. Each is then in {@link #deadLetters}. */
+    static ArchivingQueue withOneAttempt(Kind kind) {
+        String file = switch (kind) {
+            case SQS, SQS_FIFO ->
+                """
+                    sqs:
+                      queues:
+                        - {name: dead%1$s, FifoQueue: %2$s}
+                        - {name: orders%1$s, FifoQueue: %2$s, archive: 7d,%3$s
+                           deadLetterQueue: {name: dead%1$s, maxReceiveCount: 1}}
+                    """.formatted(
+                                kind.isFifo() ? ".fifo" : "",
+                                kind.isFifo(),
+                                kind.isFifo() ? " ContentBasedDeduplication: true," : "");
+            case OCI, OCI_FIFO -> kind.file.replace("archive: 7d", "archive: 7d, deadLetterQueueDeliveryCount: 1");
+            case MNS, MNS_FIFO ->
+                kind.file.replace(
+                        "}]}", ", DlqPolicy: {DeadLetterTargetQueue: dead, MaxReceiveCount: 1}}, {name: dead}]}");
+        };
+        return new ArchivingQueue(kind, file);
+    }
+
+    /** Like {@link #path}, for the dead letters of a queue {@link #withOneAttempt}. */
+    String deadLetters(String rest) {
+        return oci != null ? path(rest + "?group=orders-dlq") : "/" + key.replace("orders", "dead") + rest;
+    }
+
     private static String withSource(Kind kind, String source) {
         return kind.file.replace("]}", ", {" + source + "}]}");
     }

@@ -70,6 +70,29 @@ class ReplayIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aMessageIsSkippedWhileItsRedrivenReplayIsInTheQueue(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.replay("");
+            queue.receive().getFirst().hide().accept(1);
+            queue.advance("2s");
+            assertThat(queue.receive()).isEmpty();
+            List<String> dead = await().until(
+                            () -> queue.client.listed("key", queue.deadLetters("/messages")), keys -> !keys.isEmpty());
+            queue.client.change(
+                    "POST",
+                    queue.deadLetters("/actions"),
+                    "{'action':'redrive','messages':['%s']}".formatted(dead.getFirst()));
+
+            assertThat(queue.replay("")).containsExactly(0, 1);
+            assertThat(queue.consume()).containsExactly("a");
+            assertThat(queue.replay("")).as("consumed").containsExactly(1, 0);
+        }
+    }
+
     @Test
     void aReplayWaitsInAPausedQueueWhoseArchiveGoesOn() {
         try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS_FIFO)) {

@@ -30,6 +30,13 @@ public final class PackedAttributes {
     /** The system attribute that stores {@link Attributes#replayOf}, as its ID and sequence number with a space. */
     private static final String REPLAY_OF = "polyqueue:replayOf";
 
+    /**
+     * SQL for the beginning of the column {@code attributes}: the 9 bytes of the header, a byte for each user
+     * attribute, and 1 KiB, which holds all system attributes of an OCI message.
+     */
+    public static final String OCI_SYSTEM_PART =
+            "substring(attributes FOR 9 + 256 * get_byte(attributes, 7) + get_byte(attributes, 8) + 1024)";
+
     private PackedAttributes() {}
 
     public static byte @Nullable [] pack(Attributes attributes) {
@@ -69,6 +76,15 @@ public final class PackedAttributes {
     }
 
     public static Attributes unpack(byte @Nullable [] packed) {
+        return unpack(packed, true);
+    }
+
+    /** Reads only {@link Attributes#replayOf}, so the stored form may end after the system attributes. */
+    public static @Nullable ReplayOrigin replayOf(byte @Nullable [] packed) {
+        return unpack(packed, false).replayOf();
+    }
+
+    private static Attributes unpack(byte @Nullable [] packed, boolean withUserAttributes) {
         if (packed == null) {
             return Attributes.NONE;
         }
@@ -88,8 +104,8 @@ public final class PackedAttributes {
             system.put(text(in), text(in));
         }
         List<Attribute> user = new ArrayList<>(binary.length);
-        for (boolean isBinary : binary) {
-            user.add(new Attribute(text(in), text(in), bytes(in), isBinary));
+        for (int i = 0; withUserAttributes && i < binary.length; i++) {
+            user.add(new Attribute(text(in), text(in), bytes(in), binary[i]));
         }
         String origin = system.remove(REPLAY_OF);
         return new Attributes(user, system, origin == null ? null : replayOrigin(origin));

@@ -255,15 +255,23 @@ public class DeadLetterMover implements DeadLetterSink {
      */
     public List<Moved> redrive(List<Message> messages, Function<Message, Queue> destinations, long now) {
         List<IncomingMessage> incoming = new ArrayList<>();
-        List<Moved> moved = new ArrayList<>();
         for (Message message : messages) {
             Queue destination = destinations.apply(message);
             long id = ids.next();
             incoming.add(new IncomingMessage(
                     destination, format(destination).redriven(message, destination), id, now, null, Attempts.NONE));
-            moved.add(new Moved(message.id(), id, destination));
         }
-        add(incoming, now);
+        Map<Long, Long> sequences = add(incoming, now);
+        List<Moved> moved = new ArrayList<>();
+        for (int i = 0; i < messages.size(); i++) {
+            IncomingMessage added = incoming.get(i);
+            moved.add(new Moved(
+                    messages.get(i).id(),
+                    added.id(),
+                    added.queue(),
+                    sequences.getOrDefault(added.id(), 0L),
+                    added.message().attributes().replayOf()));
+        }
         return moved;
     }
 
