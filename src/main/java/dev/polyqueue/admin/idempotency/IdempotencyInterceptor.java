@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.idempotency;
 
-import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.idempotency.IdempotencyService;
 import dev.polyqueue.engine.idempotency.KeyClaim;
@@ -8,7 +8,6 @@ import dev.polyqueue.engine.idempotency.KeyClaim.Answer;
 import dev.polyqueue.engine.idempotency.KeyClaim.Granted;
 import dev.polyqueue.engine.idempotency.KeyClaim.Taken;
 import dev.polyqueue.engine.idempotency.KeyedRequest;
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -56,11 +55,9 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     private record Attempt(Granted claim, ContentCachingResponseWrapper response) {}
 
     private final IdempotencyService keys;
-    private final ApiRegistry apis;
 
-    IdempotencyInterceptor(IdempotencyService keys, ApiRegistry apis) {
+    IdempotencyInterceptor(IdempotencyService keys) {
         this.keys = keys;
-        this.apis = apis;
     }
 
     @Override
@@ -136,11 +133,11 @@ class IdempotencyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                 account(request));
     }
 
-    /** The default accounts are reset together, so any of them can stand for all. */
-    private @Nullable String account(HttpServletRequest request) {
+    /** A request that names no account, or {@code default}, may change any of the default accounts. */
+    private static @Nullable String account(HttpServletRequest request) {
         String account = request.getParameter("account");
-        if (account == null || account.isEmpty() || account.equals("default")) {
-            return apis.of(Provider.AWS).defaultAccount();
+        if (account == null || account.isEmpty()) {
+            return TestAccounts.DEFAULT;
         }
         return account.length() > MAX_ACCOUNT_LENGTH ? null : account;
     }

@@ -146,7 +146,7 @@ class AccountRepository {
         deleteFunctions(account, true);
         deleteFunctions(account, false);
         jdbc.sql(DELETE_REST).param("account", account).update();
-        jdbc.sql(DELETE_IDEMPOTENCY_KEYS).param("account", account).update();
+        deleteIdempotencyKeys(account);
     }
 
     /**
@@ -163,7 +163,7 @@ class AccountRepository {
                 versions(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
         discardPushes(account);
         deleteFunctions(account, true);
-        jdbc.sql(DELETE_IDEMPOTENCY_KEYS).param("account", account).update();
+        deleteIdempotencyKeys(account);
         active.activateAll(raised.keySet());
         Map<Long, Map<String, Integer>> groupIds = new HashMap<>();
         jdbc.sql(GROUP_IDS).param("account", account).query((RowCallbackHandler)
@@ -173,6 +173,10 @@ class AccountRepository {
         locked.forEach((id, previous) -> purged.put(
                 id, new PurgedQueue(previous, requireNonNull(raised.get(id)), requireNonNull(groupIds.get(id)))));
         return purged;
+    }
+
+    void deleteIdempotencyKeys(String account) {
+        jdbc.sql(DELETE_IDEMPOTENCY_KEYS).param("account", account).update();
     }
 
     /** Runs a statement that returns queues' IDs and versions, and sorts them like {@link #ids}. */

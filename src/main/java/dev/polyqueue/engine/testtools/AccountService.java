@@ -81,6 +81,12 @@ public class AccountService {
         repository.discardPushes(account);
     }
 
+    /** Deletes the idempotency keys of the requests that gave this name as their account. */
+    @Transactional
+    public void deleteIdempotencyKeys(String account) {
+        repository.deleteIdempotencyKeys(account);
+    }
+
     /** Commits a change, and then updates the caches and listeners, which needs transactions of its own. */
     private void replace(String account, Supplier<Map<Long, PurgedQueue>> change) {
         List<Queue> before = transactions.call(() -> {

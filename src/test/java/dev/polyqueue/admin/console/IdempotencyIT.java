@@ -3,7 +3,9 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.idempotency.IdempotencyService;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.Http;
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
@@ -238,6 +241,24 @@ class IdempotencyIT {
 
         assertReplayed(keyed.get(), keyed.get());
         Http.send(reset.get());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aResetOfOneDefaultAccountForgetsTheKeysOfRequestsForDefault(Provider provider) {
+        Supplier<HttpResponse<String>> keyed =
+                () -> Http.send(Http.request(first.url() + "/_polyqueue/reset?account=default")
+                        .header("Content-Type", "application/json")
+                        .header("Idempotency-Key", key)
+                        .POST(BodyPublishers.noBody()));
+        HttpResponse<String> original = keyed.get();
+        client.sendJson("POST", "/_polyqueue/reset?account=" + client.account, "");
+        assertReplayed(original, keyed.get());
+
+        String account = first.bean(ApiRegistry.class).of(provider).defaultAccount();
+        client.sendJson("POST", "/_polyqueue/reset?account=" + account, "");
+
+        assertReplayed(keyed.get(), keyed.get());
     }
 
     @Test

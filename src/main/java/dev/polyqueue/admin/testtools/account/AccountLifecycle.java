@@ -136,6 +136,9 @@ final class AccountLifecycle {
         accounts.forEach(time::returnToRealTime);
         database.run(() -> {
             remove.run();
+            if (apis.all().stream().anyMatch(api -> accounts.contains(api.defaultAccount()))) {
+                store.deleteIdempotencyKeys(TestAccounts.DEFAULT);
+            }
             functions.refresh();
             accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
             topicInvocations.withdraw(accounts);
