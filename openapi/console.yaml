@@ -4453,11 +4453,12 @@ components:
           description: "Identifies the message in requests. It changes with each receive, but older keys remain valid"
         state:
           type: string
-          description: '`gone` if the message is only in the history'
+          description: "`expired` until the cleanup has archived it, and `gone` if it is only in the history"
           enum:
           - visible
           - inFlight
           - delayed
+          - expired
           - archived
           - gone
         body:

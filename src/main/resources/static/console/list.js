@@ -33,6 +33,8 @@ const MAX_LINK = 60_000;
 /** The filters that cannot be applied to messages that have left the queue. */
 const OF_STORED_ONLY = ['state', 'sent', 'source', 'withoutAttribute', 'emptyAttribute', 'withoutSource', 'cause'];
 
+const canRelease = ({ state }) => state !== 'visible' && state !== 'expired';
+
 /**
  * @typedef {object} Rows
  * @property {Message[]} items
@@ -360,7 +362,7 @@ export class MessageList extends Component {
     const { queue, group, route } = this.props;
     const { filters } = route;
     const ticked = this.ticked();
-    const isHidden = all ? filters.state !== 'visible' : ticked.some(({ state }) => state !== 'visible');
+    const isHidden = all ? filters.state !== 'visible' : ticked.some(canRelease);
     const selectAll = this.isSearch() || filters.state ? 'Select all matches' : 'Select all';
     const action = (name, isPossible = true) =>
       !server.readOnly &&
@@ -421,7 +423,7 @@ export class MessageList extends Component {
       this.props.report(result);
     };
     const place = { ...this.props, report };
-    const isWanted = ({ state }) => action !== 'release' || state !== 'visible';
+    const isWanted = (message) => action !== 'release' || canRelease(message);
     const matches = { ...this.rows.data.criteria, except: this.except() };
     this.state.all
       ? actOnAll(place, action, matches, this.described(), this.state.all)

@@ -2,6 +2,7 @@ const NAMES = {
   visible: 'Visible',
   inFlight: 'In flight',
   delayed: 'Delayed',
+  expired: 'Expired',
   archived: 'Archived',
   gone: 'No longer in this queue',
 };

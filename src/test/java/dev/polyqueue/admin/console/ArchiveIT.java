@@ -89,6 +89,61 @@ class ArchiveIT {
         }
     }
 
+    /** The test tools would remove it at once, so this moves the clock without them. */
+    @ParameterizedTest
+    @EnumSource
+    void aMessageThatExpiresSoonAfterAReceiveIsAlwaysFoundOnce(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send(ORDER);
+            queue.advance("40m");
+            assertThat(queue.receive()).hasSize(1);
+
+            TestServer.shared().bean(ClockRegistry.class).advance(queue.client.account, Duration.ofMinutes(30));
+
+            assertThat(statesOfOrder(queue)).containsExactly("expired");
+            assertThat(queue.client.listed("body", queue.path("/messages?state=visible")))
+                    .isEmpty();
+            queue.advance("1s");
+            assertThat(statesOfOrder(queue)).containsExactly("archived");
+        }
+    }
+
+    private static List<String> statesOfOrder(ArchivingQueue queue) {
+        return queue.client
+                .read("/search?body.id=4711")
+                .get("results")
+                .valueStream()
+                .map(result -> result.at("/message/state").stringValue())
+                .toList();
+    }
+
+    @Test
+    void anExpiredDeadLetterThatAwaitsTheArchiveCanBeExportedAndDeletedButIsNotRedriven() {
+        try (ArchivingQueue queue = ArchivingQueue.withDeadLetter(Kind.SQS, ORDER)) {
+            queue.advance("40m");
+            assertThat(queue.receive()).hasSize(1);
+            TestServer.shared().bean(ClockRegistry.class).advance(queue.client.account, Duration.ofMinutes(30));
+            List<String> keys = queue.client.listed("key", "/orders/messages");
+
+            assertThat(queue.client
+                            .change("GET", "/orders/export?messages=" + keys.getFirst(), "")
+                            .body())
+                    .contains("\"state\":\"expired\"");
+            assertThat(queue.client
+                            .get(queue.task("redrive", ""))
+                            .get("selected")
+                            .intValue())
+                    .isZero();
+
+            queue.client.change("PATCH", "/orders", "{'archive':'off'}");
+            assertThat(queue.client.bodies("orders")).as("without an archive").isEmpty();
+            queue.client.change("PATCH", "/orders", "{'archive':'7d'}");
+
+            assertThat(queue.run(queue.task("delete", ""))).containsExactly(1, 0);
+            assertThat(statesOfOrder(queue)).containsExactly("archived");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"SQS", "SQS_FIFO", "MNS"})
     void aBacklogThatAShorterRetentionExpiresIsKeptForTheWholePeriod(Kind kind) {

@@ -33,7 +33,7 @@ import org.springframework.util.StringUtils;
  *
  * @param id the message ID that API clients see
  * @param key identifies the message in requests. It changes with each receive, but older keys remain valid
- * @param state {@code gone} if the message is only in the history
+ * @param state {@code expired} until the cleanup has archived it, and {@code gone} if it is only in the history
  * @param body in a list, at most the first 300 characters. Absent unless requested
  * @param decodedBody the decoded content, truncated like {@code body}; absent unless the body is Base64 or an envelope
  * @param excerpt in a search result, the part of the decoded or original body around the first match
@@ -96,6 +96,8 @@ public record MessageView(
         IN_FLIGHT,
         @JsonProperty("delayed")
         DELAYED,
+        @JsonProperty("expired")
+        EXPIRED,
         @JsonProperty("archived")
         ARCHIVED,
         @JsonProperty("gone")
@@ -105,6 +107,7 @@ public record MessageView(
             return switch (state) {
                 case IN_FLIGHT -> IN_FLIGHT;
                 case DELAYED -> DELAYED;
+                case EXPIRED -> EXPIRED;
                 case ARCHIVED -> ARCHIVED;
                 default -> VISIBLE;
             };
@@ -319,7 +322,7 @@ public record MessageView(
         return new MessageView(
                 api.messageId(message.id()),
                 MessageKeys.format(found.position()),
-                State.of(found.state(now)),
+                State.of(found.state(queue, now)),
                 maxCharacters == 0 ? null : truncate(body, maxCharacters),
                 decodedBody,
                 excerpt,

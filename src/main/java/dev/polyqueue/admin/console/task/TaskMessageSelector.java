@@ -114,6 +114,7 @@ final class TaskMessageSelector {
         Predicate<FoundMessage> matches = found -> filter.exact().test(found.message());
         return begin(
                 create,
+                queue,
                 all,
                 start,
                 needed,
@@ -129,7 +130,7 @@ final class TaskMessageSelector {
     /** Like {@link #search}, for the messages of a selection. Those that were received since count as skipped. */
     BulkTask copy(
             Supplier<BulkTask> create, Queue queue, SelectionReader selection, SearchCriteria searched, boolean start) {
-        return begin(create, searched, start, List.of(turns), sink -> {
+        return begin(create, queue, searched, start, List.of(turns), sink -> {
             while (selection.hasNext()) {
                 Reread step = selection.next(false);
                 if (!sink.add(step.messages(), step.skipped(), clocks.now(queue.account()))) {
@@ -141,7 +142,12 @@ final class TaskMessageSelector {
     }
 
     private BulkTask begin(
-            Supplier<BulkTask> create, SearchCriteria searched, boolean start, List<Semaphore> needed, Source source) {
+            Supplier<BulkTask> create,
+            Queue queue,
+            SearchCriteria searched,
+            boolean start,
+            List<Semaphore> needed,
+            Source source) {
         CountDownLatch begun = new CountDownLatch(1);
         List<Semaphore> held = new ArrayList<>();
         Deadline deadline = Deadline.after(maxWait);
@@ -155,7 +161,7 @@ final class TaskMessageSelector {
                     held.add(turn);
                 }
                 task = create.get();
-                TaskScope scope = new TaskScope(task.action(), searched);
+                TaskScope scope = new TaskScope(queue, task.action(), searched);
                 executor.execute(() -> select(task, scope, start, source, begun, held));
             } catch (RuntimeException | InterruptedException failure) {
                 held.forEach(Semaphore::release);

@@ -5,13 +5,14 @@ import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.queue.Queue;
 
 /**
  * Decides which of its matches a task leaves out, because the user has not asked for such messages.
  *
  * @param searched what the user searched for
  */
-record TaskScope(BulkAction action, SearchCriteria searched) {
+record TaskScope(Queue queue, BulkAction action, SearchCriteria searched) {
 
     enum Verdict {
         SELECT,
@@ -22,9 +23,11 @@ record TaskScope(BulkAction action, SearchCriteria searched) {
 
     /** @param now the time on the account's clock */
     Verdict verdictOn(FoundMessage found, long now) {
-        return switch (found.state(now)) {
+        return switch (found.state(queue, now)) {
             case VISIBLE -> action == BulkAction.RELEASE ? Verdict.IGNORE : Verdict.SELECT;
             case IN_FLIGHT -> isWantedInFlight() ? Verdict.SELECT : Verdict.SKIP;
+            case EXPIRED ->
+                action == BulkAction.RELEASE || action == BulkAction.REDRIVE ? Verdict.IGNORE : Verdict.SELECT;
             case ARCHIVED -> wouldUndoRemoval(found) ? Verdict.IGNORE : Verdict.SELECT;
             case DELAYED, ANY -> Verdict.SELECT;
         };

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.queue.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,11 @@ public record FoundMessage(
     /** A message that is in its queue. */
     public FoundMessage(Message message, MessagePosition position, int receiveCount, long firstReceivedAt, long size) {
         this(message, position, receiveCount, firstReceivedAt, size, null);
+    }
+
+    /** Like {@link #state(long)}, for a message that may have expired. */
+    public MessageState state(Queue queue, long now) {
+        return !position.archived() && message.sentAt() <= queue.expiredUntil(now) ? MessageState.EXPIRED : state(now);
     }
 
     /** Returns its state at the given time of the queue's account, never {@link MessageState#ANY}. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -35,6 +36,7 @@ public class MessageSearchService {
     private final MessagePresenceRepository presence;
     private final ArchiveSearchRepository archive;
     private final RereadRepository rereads;
+    private final ArchivePolicy policy;
     private final ClockRegistry clocks;
 
     MessageSearchService(
@@ -42,11 +44,13 @@ public class MessageSearchService {
             MessagePresenceRepository presence,
             ArchiveSearchRepository archive,
             RereadRepository rereads,
+            ArchivePolicy policy,
             ClockRegistry clocks) {
         this.repository = repository;
         this.presence = presence;
         this.archive = archive;
         this.rereads = rereads;
+        this.policy = policy;
         this.clocks = clocks;
     }
 
@@ -84,7 +88,7 @@ public class MessageSearchService {
             Search all = new Search(queue, consumerGroup.id(), criteria, now, Long.MIN_VALUE);
             return page(archive.next(all, consumerGroup.archiveId(), after, MAX_ROWS, limit));
         }
-        long sentAfter = queue.expiredUntil(now);
+        long sentAfter = criteria.state() == MessageState.ANY ? hiddenUntil(queue, now) : queue.expiredUntil(now);
         if (!criteria.ids().isEmpty() && after == null) {
             Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
             if (found.isPresent()) {
@@ -99,6 +103,14 @@ public class MessageSearchService {
                 ? criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
                 : after.isById();
         return isById ? byId(search, after, limit) : standard(search, after, limit);
+    }
+
+    /**
+     * The time of sending up to which messages are left out. Maintenance can take a whole retention period to reach an
+     * expired message. If it will archive it, the message stays in sight until then.
+     */
+    private long hiddenUntil(Queue queue, long now) {
+        return policy.periodOf(queue).isZero() ? queue.expiredUntil(now) : Long.MIN_VALUE;
     }
 
     private SearchPage fifo(Search search, @Nullable MessagePosition after, int limit) {
@@ -185,7 +197,8 @@ public class MessageSearchService {
      */
     public Reread reread(
             Queue queue, ConsumerGroup consumerGroup, List<MessagePosition> positions, boolean withBodies) {
-        return rereads.read(queue, consumerGroup, positions, withBodies, clocks.now(queue.account()));
+        long now = clocks.now(queue.account());
+        return rereads.read(queue, consumerGroup, positions, withBodies, now, hiddenUntil(queue, now));
     }
 
     /**

@@ -73,10 +73,16 @@ class RereadRepository {
         return MessageSearchRepository.step(MessageSql.expand(rows), "true", ", ordinal" + moreColumns);
     }
 
-    Reread read(Queue queue, ConsumerGroup group, List<MessagePosition> wanted, boolean withBodies, long now) {
+    /** @param sentAfter leaves out the messages in the queue that were sent at this time or earlier */
+    Reread read(
+            Queue queue,
+            ConsumerGroup group,
+            List<MessagePosition> wanted,
+            boolean withBodies,
+            long now,
+            long sentAfter) {
         boolean archived = wanted.getFirst().archived();
-        Search all = new Search(
-                queue, group.id(), everything(withBodies), now, archived ? Long.MIN_VALUE : queue.expiredUntil(now));
+        Search all = new Search(queue, group.id(), everything(withBodies), now, archived ? Long.MIN_VALUE : sentAfter);
         StatementSpec select = QueuePartition.of(queue.id(), wanted)
                 .sql(jdbc, archived ? ARCHIVED : queue.isFifo() ? FIFO : STANDARD)
                 .param("queueIds", longs(wanted, _ -> queue.id()))
