@@ -8,23 +8,22 @@ import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the messages of one export into its lines. */
-final class ExportConverter {
+final class ExportConverter implements AutoCloseable {
 
     private final Queue queue;
     private final QueueAdminAdapter api;
 
-    /** Hashes, because there can be millions. */
-    private final Set<Long> usedDeduplicationIds = new HashSet<>();
+    /** The IDs' hashes. */
+    private final SpillingLongSet usedDeduplicationIds;
 
-    ExportConverter(Queue queue, QueueAdminAdapter api) {
+    ExportConverter(Queue queue, QueueAdminAdapter api, SpillingLongSet usedDeduplicationIds) {
         this.queue = queue;
         this.api = api;
+        this.usedDeduplicationIds = usedDeduplicationIds;
     }
 
     /** @param now the time on the account's clock */
@@ -34,7 +33,7 @@ final class ExportConverter {
         return new ExportedMessage(
                 api.api().name(),
                 MessageView.exported(queue, api, found, now, deduplicationId(found, id)),
-                found.state(now) == MessageState.DELAYED ? (remainingMillis + 999) / 1000 : null);
+                found.state(queue, now) == MessageState.DELAYED ? (remainingMillis + 999) / 1000 : null);
     }
 
     /**
@@ -55,5 +54,10 @@ final class ExportConverter {
         return !original.equals(Digests.sha256(message.body())) && usedDeduplicationIds.add(hash)
                 ? original
                 : messageId;
+    }
+
+    @Override
+    public void close() {
+        usedDeduplicationIds.close();
     }
 }

@@ -4,18 +4,17 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Produces the chunks of an export file, with one JSON message per line and no message twice. */
-final class MessageExport {
+final class MessageExport implements AutoCloseable {
 
     /** Reads the next messages. */
     @FunctionalInterface
@@ -30,14 +29,27 @@ final class MessageExport {
 
     private final Source source;
     private final Predicate<Message> isWanted;
-    private final Function<FoundMessage, ExportedMessage> converter;
-    private final Set<Long> written = new HashSet<>();
+    private final ExportConverter converter;
+    private final LongSupplier clock;
+    private final SpillingLongSet written;
     private boolean finished;
 
-    MessageExport(Source source, Predicate<Message> isWanted, Function<FoundMessage, ExportedMessage> converter) {
+    /**
+     * @param converter is closed with the export
+     * @param clock the account's
+     * @param written an empty set, which is closed too
+     */
+    MessageExport(
+            Source source,
+            Predicate<Message> isWanted,
+            ExportConverter converter,
+            LongSupplier clock,
+            SpillingLongSet written) {
         this.source = source;
         this.isWanted = isWanted;
         this.converter = converter;
+        this.clock = clock;
+        this.written = written;
     }
 
     /** Returns the next chunk, which may have no lines. Returns an empty optional at the end of the file. */
@@ -52,7 +64,8 @@ final class MessageExport {
             if (isWanted.test(found.message())
                     && (found.position().archived()
                             || written.add(found.message().id()))) {
-                lines.append(JSON.writeValueAsString(converter.apply(found))).append('\n');
+                lines.append(JSON.writeValueAsString(converter.convert(found, clock.getAsLong())))
+                        .append('\n');
             }
         }
         finished = step.isLast();
@@ -71,10 +84,19 @@ final class MessageExport {
         String reason = "its selection has expired";
         if (!(cause instanceof InvalidRequestException)) {
             failures.log(cause, "An export failed");
-            reason = "the database did not respond";
+            reason = cause instanceof UncheckedIOException
+                    ? "the server could not write a temporary file"
+                    : "the database did not respond";
         }
         String line = JSON.writeValueAsString(
                 Map.of("error", "This file is incomplete because " + reason + ". Export the messages again"));
         return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+        try (converter) {
+            written.close();
+        }
     }
 }

@@ -16,6 +16,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.springframework.stereotype.Service;
 class MessageExportService {
 
     private static final int MAX_PER_STEP = 500;
+    private static final int MAX_IDS_ON_HEAP = 10_000;
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
@@ -79,9 +81,12 @@ class MessageExportService {
         } else {
             source = matching(queue, consumerGroup, filter.criteria());
         }
-        ExportConverter converter = new ExportConverter(queue, apis.of(queue));
-        return new MessageExport(
-                source, filter.exact(), found -> converter.convert(found, clocks.now(queue.account())));
+        ExportConverter converter = new ExportConverter(queue, apis.of(queue), newIdSet());
+        return new MessageExport(source, filter.exact(), converter, () -> clocks.now(queue.account()), newIdSet());
+    }
+
+    private static SpillingLongSet newIdSet() {
+        return new SpillingLongSet(MAX_IDS_ON_HEAP, Path.of(System.getProperty("java.io.tmpdir")));
     }
 
     private static MessageExport.Source selected(SelectionReader reader) {

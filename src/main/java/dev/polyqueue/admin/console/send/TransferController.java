@@ -94,8 +94,10 @@ class TransferController {
                         .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
                         .build()
                         .toString());
-        StreamedResponse.begin(
-                request, () -> readPool.submit(export::nextChunk).exceptionally(export::failure), memory::close);
+        StreamedResponse.begin(request, () -> readPool.submit(export::nextChunk).exceptionally(export::failure), () -> {
+            memory.close();
+            export.close();
+        });
     }
 
     /**
