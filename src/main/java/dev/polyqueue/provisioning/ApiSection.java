@@ -21,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.env.Environment;
 
 /** An API's section of queue files. */
 public interface ApiSection {
@@ -34,9 +33,8 @@ public interface ApiSection {
      * problems.
      *
      * @param parts the section of each file that has one
-     * @param environment the source of the API's settings
      */
-    Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems);
+    Declarations read(List<Value> parts, ApiSettings apis, AccountMapping accounts, Problems problems);
 
     /**
      * Writes what an account has now, in all regions, as a section for the default account. Leaves out default values,

@@ -46,6 +46,7 @@ public final class DeclaredQueues {
     private final TemplateConverter templates;
     private final List<Value> files;
     private final Environment environment;
+    private final ApiSettings settings;
     private final BeanFactory beans;
 
     /** The queue files of the test run that currently leases this server, if it is kept between runs. */
@@ -65,6 +66,7 @@ public final class DeclaredQueues {
         this.templates = templates;
         this.files = files;
         this.environment = environment;
+        this.settings = new ApiSettings(environment);
         this.beans = beans;
     }
 
@@ -213,7 +215,7 @@ public final class DeclaredQueues {
                     .filter(Objects::nonNull)
                     .toList();
             if (!parts.isEmpty()) {
-                declared.add(api.read(parts, environment, accounts, problems));
+                declared.add(api.read(parts, settings, accounts, problems));
             }
         }
         OwnQueues own = new OwnQueues(

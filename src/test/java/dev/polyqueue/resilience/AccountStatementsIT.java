@@ -82,7 +82,7 @@ class AccountStatementsIT {
                         .contains("The queue does not exist"));
     }
 
-    /** Two IDs, the queue, its consumer group and that group's copy, and now and then the size of all definitions. */
+    /** Two IDs, the queue and its consumer group, and now and then the size of all definitions. */
     @Test
     @UsesExclusiveServer
     void aNewAccountNeedsOnlyTheStatementsThatStoreEachQueue() {
@@ -91,7 +91,7 @@ class AccountStatementsIT {
 
         assertThat(one).isPositive();
         if (!PostgresChoice.isCitus()) {
-            assertThat(many - one).isLessThan(6 * NEIGHBORS);
+            assertThat(many - one).isLessThan(5 * NEIGHBORS);
         }
     }
 

@@ -228,7 +228,7 @@ class DefinitionLimitIT {
                 () -> assertThat(functions.createMappingIfAbsent(queue, disabled))
                         .isEmpty());
 
-        assertThat(accounts.queues(queue.account())).isPresent();
+        assertThat(accounts.queues(List.of(queue.account()))).containsOnlyKeys(queue.account());
         ok(calls.request("/_polyqueue/accounts/" + queue.account()).DELETE());
     }
 

@@ -213,6 +213,32 @@ class LoadedRowsIT {
     }
 
     @Test
+    void aNewAccountCachesItsQueuesAsTheyAreStoredWithoutReadingThem() {
+        String file = IntStream.range(0, NEIGHBORS)
+                .mapToObj(i -> "{name: q" + i + "}")
+                .collect(joining(", "));
+        HttpRequest.Builder create =
+                calls.post("/_polyqueue/accounts", "{\"queues\": \"sqs: {queues: [" + file + "]}\"}");
+        List<String> accounts = new ArrayList<>();
+
+        try {
+            assertThat(loads(
+                            "Queue",
+                            () -> accounts.add(StringUtils.substringBetween(ok(create), "\"account\":\"", "\""))))
+                    .isZero();
+
+            assertThat(server.bean(QueueService.class).outlines(accounts.getFirst()))
+                    .hasSize(NEIGHBORS)
+                    .allSatisfy(
+                            outline -> assertThat(server.bean(QueueCache.class).cached(outline.key()))
+                                    .isEqualTo(server.bean(QueueLoader.class).find(outline.key())));
+        } finally {
+            accounts.forEach(account ->
+                    ok(calls.request("/_polyqueue/accounts/" + account).DELETE()));
+        }
+    }
+
+    @Test
     void aCheckReadsOnlyTheQueuesThatHaveChanged() {
         String file = IntStream.range(0, NEIGHBORS)
                 .mapToObj(i -> "{name: q" + i + "}")

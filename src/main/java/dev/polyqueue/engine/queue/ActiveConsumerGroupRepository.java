@@ -102,7 +102,7 @@ public class ActiveConsumerGroupRepository {
         deleteOthers(queueId, new int[0]);
     }
 
-    /** Like {@link #activate}, for many queues that this transaction has purged and resumed with SQL. */
+    /** Like {@link #activate}, for many queues that this transaction has created, or purged and resumed. */
     public void activateAll(Set<Long> queueIds) {
         if (queueIds.isEmpty()) {
             return;

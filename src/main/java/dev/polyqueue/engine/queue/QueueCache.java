@@ -140,10 +140,15 @@ public class QueueCache {
         countChange(queue.key().provider());
     }
 
-    /** Caches a new queue after the commit. It replaces one with the same key that another server has deleted. */
-    void created(Queue queue) {
-        cache.replace(queue.key(), queue);
-        TransactionRunner.afterCommit(() -> countChange(queue.key().provider()));
+    /**
+     * Caches a transaction's new queues after the commit. They replace those with the same keys that another server has
+     * deleted. It takes them all at once, because evicting one key would keep the other queues out of the cache.
+     */
+    void created(List<Queue> queues) {
+        Map<QueueKey, Queue> byKey = new HashMap<>();
+        queues.forEach(queue -> byKey.put(queue.key(), queue));
+        cache.replaceAll(List.copyOf(byKey.keySet()), () -> byKey);
+        TransactionRunner.afterCommit(() -> byKey.keySet().forEach(key -> countChange(key.provider())));
     }
 
     /** After the commit, evicts the queues, but updates the copies of those that were only purged. */

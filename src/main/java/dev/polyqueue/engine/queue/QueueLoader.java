@@ -70,7 +70,7 @@ public class QueueLoader {
 
     /** @param account null for all accounts */
     List<Keyed> keys(@Nullable String account) {
-        return transactions.call(() -> repository.findKeys(account));
+        return transactions.call(() -> account == null ? repository.findKeys() : repository.findKeys(account));
     }
 
     /** Splits queues into chunks that are small enough for {@link #findAll}, however large their definitions are. */

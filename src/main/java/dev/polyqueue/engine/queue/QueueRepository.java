@@ -54,11 +54,12 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
 
     record Keyed(long id, long version, QueueKey key) {}
 
-    @Query("""
-            select q.id, q.version, q.queueKey from QueueEntity q
-            where :account is null or q.queueKey.account = :account
-            """)
-    List<Keyed> findKeys(@Nullable String account);
+    @Query("select q.id, q.version, q.queueKey from QueueEntity q")
+    List<Keyed> findKeys();
+
+    /** A separate query, because a generic plan uses no index for an optional condition. */
+    @Query("select q.id, q.version, q.queueKey from QueueEntity q where q.queueKey.account = :account")
+    List<Keyed> findKeys(String account);
 
     @Query("""
             select q from QueueEntity q left join fetch q.consumerGroups

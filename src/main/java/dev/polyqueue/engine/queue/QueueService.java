@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -118,23 +119,29 @@ public class QueueService {
         Queue created = loader.detach(repository.saveAndFlush(
                 new QueueEntity(draft, now(draft.key()), clocks.service().now())));
         limit.check();
-        active.add(created);
-        QueueBatch.current().ifPresentOrElse(batch -> batch.add(created), () -> announce(List.of(created)));
+        QueueBatch.current().ifPresentOrElse(batch -> batch.add(created), () -> {
+            active.add(created);
+            announce(List.of(created));
+        });
         return Optional.of(created);
     }
 
-    /** Runs changes that may create many queues in one transaction, with fewer statements for each. */
+    /**
+     * Runs changes that may create many queues in one transaction, with fewer statements for each.
+     * They must not pause these queues, or send to them.
+     */
     @Transactional
     public void inBatch(Runnable work) {
         List<Queue> created = QueueBatch.run(loader, work);
         if (!created.isEmpty()) {
+            active.activateAll(created.stream().map(Queue::id).collect(Collectors.toCollection(TreeSet::new)));
             announce(created);
         }
     }
 
     private void announce(List<Queue> created) {
         changes.raise();
-        created.forEach(cache::created);
+        cache.created(created);
     }
 
     /**

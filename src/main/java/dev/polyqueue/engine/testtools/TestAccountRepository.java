@@ -3,8 +3,11 @@ package dev.polyqueue.engine.testtools;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -20,7 +23,8 @@ class TestAccountRepository {
                   temporary = test_account.temporary, used_at = EXCLUDED.used_at
             """;
 
-    private static final String QUEUES = "SELECT queues FROM test_account WHERE account = :account";
+    private static final String QUEUES =
+            "SELECT account, queues FROM test_account WHERE account = ANY (:accounts::text[])";
 
     private static final String TEMPLATE_RESOURCES =
             "SELECT template_resources FROM test_account WHERE account = :account";
@@ -48,11 +52,12 @@ class TestAccountRepository {
                 .update();
     }
 
-    Optional<String> queues(String account) {
-        return jdbc.sql(QUEUES)
-                .param("account", account)
-                .query((row, n) -> row.getString("queues"))
-                .optional();
+    Map<String, String> queues(Collection<String> accounts) {
+        Map<String, String> byAccount = new HashMap<>();
+        jdbc.sql(QUEUES)
+                .param("accounts", texts(List.copyOf(accounts), account -> account))
+                .query((RowCallbackHandler) row -> byAccount.put(row.getString("account"), row.getString("queues")));
+        return byAccount;
     }
 
     Optional<String> templateResources(String account) {

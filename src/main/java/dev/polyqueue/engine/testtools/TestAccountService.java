@@ -8,6 +8,7 @@ import dev.polyqueue.engine.transaction.DefinitionLimit;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
@@ -53,9 +54,9 @@ public class TestAccountService {
         return reads.get();
     }
 
-    /** Returns the text of the account's queue file; empty if the account is not registered. */
-    public Optional<String> queues(String account) {
-        return repository.queues(account);
+    /** Returns the text of the queue file of each account that is registered. */
+    public Map<String, String> queues(Collection<String> accounts) {
+        return repository.queues(accounts);
     }
 
     /** Returns what was {@linkplain #declare declared} with the queue file; empty if the account is not registered. */

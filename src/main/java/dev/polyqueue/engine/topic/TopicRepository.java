@@ -83,4 +83,12 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
             order by t.name, t.account, t.region
             """)
     List<TopicVersion> search(boolean anyAccount, Set<String> accounts, String part, Limit limit);
+
+    /** Like {@link #search}, without a list, for which Hibernate would translate the query anew for each call. */
+    @Query("""
+            select t.id, t.version from TopicEntity t
+            where t.account = :account and locate(upper(:part), upper(t.name)) > 0
+            order by t.name, t.region
+            """)
+    List<TopicVersion> searchIn(String account, String part, Limit limit);
 }

@@ -196,9 +196,12 @@ public class TopicService {
 
     private List<TopicVersion> versions(@Nullable Set<String> accounts, String part, int limit) {
         Set<String> chosen = Objects.requireNonNullElse(accounts, Set.of());
-        return TopicLoader.isStorable(part)
-                ? transactions.call(() -> repository.search(accounts == null, chosen, part, Limit.of(limit)))
-                : List.of();
+        if (!TopicLoader.isStorable(part)) {
+            return List.of();
+        }
+        return transactions.call(() -> chosen.size() == 1
+                ? repository.searchIn(chosen.iterator().next(), part, Limit.of(limit))
+                : repository.search(accounts == null, chosen, part, Limit.of(limit)));
     }
 
     /**

@@ -55,12 +55,7 @@ public final class DefinitionCache<K, V> {
         return found;
     }
 
-    /** Evicts a key after the commit, and caches the value that the transaction has written, as if it had read it. */
-    public void replace(K key, V written) {
-        replaceAll(List.of(key), () -> Map.of(key, written));
-    }
-
-    /** Like {@link #replace}, for several keys. Those for which nothing was written are only evicted. */
+    /** Evicts keys after the commit, and caches the values that the transaction has written, as if it had read them. */
     public void replaceAll(List<K> keys, Supplier<Map<K, V>> writer) {
         long before = evictions.get();
         Map<K, V> written = writer.get();

@@ -16,6 +16,8 @@ import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.Upload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,9 +124,12 @@ public final class AccountProvisioner {
     void createMissing(Set<String> accounts) {
         List<Declarations> originals = ofServer(accounts);
         List<Declarations> declared = new ArrayList<>(originals);
-        store.queues(TestAccounts.DEFAULT).ifPresent(text -> declared.addAll(read(text, defaultsAmong(accounts))));
+        Map<String, String> stored = store.queues(Stream.concat(Stream.of(TestAccounts.DEFAULT), accounts.stream())
+                .toList());
+        Optional.ofNullable(stored.get(TestAccounts.DEFAULT))
+                .ifPresent(text -> declared.addAll(read(text, defaultsAmong(accounts))));
         for (String account : accounts) {
-            store.queues(account).ifPresent(text -> {
+            Optional.ofNullable(stored.get(account)).ifPresent(text -> {
                 declared.addAll(0, files.ofServer(copiesFor(account)).declarations());
                 declared.addAll(read(text, into(account)));
             });

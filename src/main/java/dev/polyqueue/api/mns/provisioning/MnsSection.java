@@ -19,6 +19,7 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSettings;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
@@ -37,8 +38,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Reads the section {@code mns}: queues, and topics with their subscriptions, named as in the API. */
@@ -69,8 +68,8 @@ public final class MnsSection implements ApiSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
-        MnsSettings settings = Binder.get(environment).bindOrCreate(MnsSettings.PREFIX, MnsSettings.class);
+    public Declarations read(List<Value> parts, ApiSettings apis, AccountMapping accounts, Problems problems) {
+        MnsSettings settings = apis.get(MnsSettings.PREFIX, MnsSettings.class);
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
         Map<TopicKey, DeclaredTopic> topics = new LinkedHashMap<>();
         for (Value part : parts) {

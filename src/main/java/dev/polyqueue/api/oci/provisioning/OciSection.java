@@ -15,6 +15,7 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSettings;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
@@ -27,8 +28,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Reads the section {@code oci}: queues with their consumer groups, named as in the API. */
@@ -55,14 +54,12 @@ public final class OciSection implements ApiSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
+    public Declarations read(List<Value> parts, ApiSettings apis, AccountMapping accounts, Problems problems) {
         String account = accounts.accountFor(Tenancies.DEFAULT_ACCOUNT, true);
         if (account == null) {
             return new OciDeclarations(Tenancies.DEFAULT_ACCOUNT, List.of());
         }
-        String region = Binder.get(environment)
-                .bindOrCreate(OciSettings.PREFIX, OciSettings.class)
-                .region();
+        String region = apis.get(OciSettings.PREFIX, OciSettings.class).region();
         return new OciDeclarations(account, queues(parts, new DetailsReader(validator.get()), region, problems));
     }
 

@@ -12,6 +12,7 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
+import dev.polyqueue.provisioning.ApiSettings;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
@@ -24,8 +25,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
 
 /**
  * Reads the section {@code lambda}: functions with their endpoints and triggers. Accounts and regions default to those
@@ -51,11 +50,10 @@ public final class LambdaSection implements ApiSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
-        Binder binder = Binder.get(environment);
+    public Declarations read(List<Value> parts, ApiSettings apis, AccountMapping accounts, Problems problems) {
         FunctionReader reader = new FunctionReader(
-                binder.bindOrCreate(AwsSettings.PREFIX, AwsSettings.class),
-                binder.bindOrCreate(LambdaSettings.PREFIX, LambdaSettings.class),
+                apis.get(AwsSettings.PREFIX, AwsSettings.class),
+                apis.get(LambdaSettings.PREFIX, LambdaSettings.class),
                 accounts,
                 problems);
         Map<FunctionKey, DeclaredFunction> functions = new LinkedHashMap<>();

@@ -14,6 +14,7 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSettings;
 import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
@@ -27,8 +28,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
 
 /**
  * Reads the section {@code sns}: topics with attributes, tags and subscriptions, named as in the API. Accounts and
@@ -52,8 +51,8 @@ public final class SnsSection implements ApiSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
-        AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
+    public Declarations read(List<Value> parts, ApiSettings apis, AccountMapping accounts, Problems problems) {
+        AwsSettings settings = apis.get(AwsSettings.PREFIX, AwsSettings.class);
         Map<TopicKey, DeclaredTopic> topics = new LinkedHashMap<>();
         for (Value part : parts) {
             for (Value value : new Section(part, KEY, List.of(TOPICS), problems).items(TOPICS)) {
@@ -67,7 +66,7 @@ public final class SnsSection implements ApiSection {
                 }
             }
         }
-        LambdaSettings lambda = Binder.get(environment).bindOrCreate(LambdaSettings.PREFIX, LambdaSettings.class);
+        LambdaSettings lambda = apis.get(LambdaSettings.PREFIX, LambdaSettings.class);
         return new SnsDeclarations(List.copyOf(topics.values()), lambda.endpoint() != null);
     }
 

@@ -18,6 +18,7 @@ import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSettings;
 import dev.polyqueue.provisioning.ArchivePeriod;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.FileCheck;
@@ -35,8 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
 
 /** Reads the section {@code sqs}: queues with attributes, tags and dead-letter queues, named as in the API. */
 public final class SqsSection implements ApiSection {
@@ -60,8 +59,8 @@ public final class SqsSection implements ApiSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
-        AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
+    public Declarations read(List<Value> parts, ApiSettings apis, AccountMapping accounts, Problems problems) {
+        AwsSettings settings = apis.get(AwsSettings.PREFIX, AwsSettings.class);
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
         Map<QueueKey, DeclaredQueue> external = new LinkedHashMap<>();
         for (Value part : parts) {
