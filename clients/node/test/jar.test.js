@@ -28,6 +28,7 @@ async function createRelease(t, java = "printf '    os.arch = aarch64\\n    os.n
   const requests = [];
   const notices = [];
   const site = http.createServer((request, response) => {
+    if (!request.url.endsWith('.jar')) return ANSWERS.missing(response); // meant for the port's previous owner
     requests.push(request.url);
     ANSWERS[request.url.split('/').at(-3)](response, requests.length);
   });
@@ -110,15 +111,13 @@ test('a mirror with a password is refused without showing it', async (t) => {
   assert.deepEqual([...notices, ...requests], []);
 });
 
-if (process.allowedNodeEnvironmentFlags.has('--use-env-proxy')) {
-  test('a proxy is used', async (t) => {
-    const { url, requests, find } = await createRelease(t);
+test('a proxy is used', async (t) => {
+  const { url, requests, find } = await createRelease(t);
 
-    await find({ POLYQUEUE_DOWNLOAD_URL: 'http://downloads.invalid/mirror', http_proxy: url });
+  await find({ POLYQUEUE_DOWNLOAD_URL: 'http://downloads.invalid/mirror', http_proxy: url });
 
-    assert.deepEqual(requests, ['http://downloads.invalid/mirror/v1/server.jar']);
-  });
-}
+  assert.deepEqual(requests, ['http://downloads.invalid/mirror/v1/server.jar']);
+});
 
 test('POLYQUEUE_JAR needs no network', async (t) => {
   const { requests, find } = await createRelease(t);
