@@ -21,6 +21,8 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Maintenance removes all rows that are no longer needed, and no others. */
 @UsesExclusiveServer
@@ -91,6 +93,47 @@ class MessageMaintenanceIT {
             assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_consumer_group", Integer.class))
                     .isZero();
         });
+    }
+
+    @Test
+    void oneStepForgetsManyEmptyConsumerGroups() {
+        Queue queue = engine.standard();
+        for (int i = 0; i < 20; i++) {
+            engine.queues.purge(queue.key());
+        }
+        JdbcTemplate own = server.bean(JdbcTemplate.class);
+
+        // In one transaction, so that the server's own job cannot take the groups
+        new TransactionTemplate(server.bean(PlatformTransactionManager.class)).executeWithoutResult(transaction -> {
+            transaction.setRollbackOnly();
+            own.update("DELETE FROM discarded_consumer_group WHERE queue_id <> ?", queue.id());
+            int groups = own.update("UPDATE discarded_consumer_group SET since = 0");
+
+            assertThat(maintenance.removeDiscarded()).isEqualTo(groups).isGreaterThan(1);
+            assertThat(own.queryForList("SELECT 1 FROM discarded_consumer_group"))
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void theBodiesOfADeletedQueueAreRemovedButNotThoseOfAPurgedGroupsQueue() {
+        ConsumerGroupDraft second = new ConsumerGroupDraft("second", false, ConsumerGroupDefinition.ALL);
+        Queue deleted = engine.addGroup(engine.standard(), second).orElseThrow();
+        Queue purged = engine.addGroup(engine.standard(), second).orElseThrow();
+        engine.send(deleted, "a");
+        engine.send(purged, "b");
+        engine.queues.delete(deleted.key());
+        engine.queues.purge(purged.key(), group -> group.id() == group(purged));
+
+        jdbc.update("UPDATE discarded_consumer_group SET since = since - 11000");
+
+        String payloads = "SELECT 1 FROM payload WHERE queue_id = ?";
+        removeUntil(
+                maintenance::removeDiscarded,
+                () -> assertThat(jdbc.queryForList("SELECT 1 FROM discarded_consumer_group"))
+                        .isEmpty());
+        assertThat(jdbc.queryForList(payloads, deleted.id())).isEmpty();
+        assertThat(jdbc.queryForList(payloads, purged.id())).hasSize(1);
     }
 
     @Test

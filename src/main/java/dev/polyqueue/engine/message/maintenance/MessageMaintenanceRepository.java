@@ -16,7 +16,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -32,6 +31,9 @@ class MessageMaintenanceRepository {
 
     static final int ROWS = 1_000;
     private static final int MESSAGE_GROUPS = 100;
+
+    /** Tests discard consumer groups by the hundred, and most of those are empty. */
+    private static final int DISCARDED_GROUPS = 100;
 
     /** Lists the consumer groups of all queues of a kind. */
     private static final String CONSUMER_GROUPS = MessageSql.expand("""
@@ -138,16 +140,16 @@ class MessageMaintenanceRepository {
             "SELECT DISTINCT queue_id FROM discarded_consumer_group WHERE since <= :until";
 
     /**
-     * Locks a consumer group that was discarded so long ago that no server still writes to it. Its table is not
+     * Locks consumer groups that were discarded so long ago that no server still writes to them. Their table is not
      * distributed, but the caller works on one shard at a time.
      */
     private static final String DISCARDED = MessageSql.expand("""
             SELECT consumer_group_id, queue_id FROM discarded_consumer_group
             WHERE ${inShard(queue_id)} AND since <= :until
-            ORDER BY since LIMIT 1 FOR UPDATE SKIP LOCKED
+            ORDER BY since LIMIT :limit FOR UPDATE SKIP LOCKED
             """);
 
-    /** One statement for each table, which deletes some rows of a discarded consumer group. */
+    /** One statement for each table, which deletes some rows of discarded consumer groups. */
     private static final List<String> DISCARDED_ROWS = Stream.of(
                     "delivery",
                     "fifo_delivery",
@@ -158,23 +160,34 @@ class MessageMaintenanceRepository {
                     "latest_replay",
                     "receive_attempt")
             .map("""
-                    DELETE FROM %1$s WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
-                      SELECT ctid FROM %1$s
-                      WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit))
+                    DELETE FROM %1$s WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
+                      SELECT found.row_id
+                      FROM unnest(:discardedQueueId::int8[], :consumerGroupId::int4[])
+                           AS discarded(queue_id, consumer_group_id)
+                      CROSS JOIN LATERAL (
+                        SELECT ctid AS row_id FROM %1$s
+                        WHERE ${inShard(queue_id)} AND queue_id = discarded.queue_id
+                          AND consumer_group_id = discarded.consumer_group_id
+                        LIMIT :limit) AS found
+                      LIMIT :limit))
                     """::formatted)
             .map(MessageSql::expand)
             .toList();
 
-    /** Deletes some payloads of a queue, if the queue itself was deleted. */
+    /** Deletes some payloads of those queues that were themselves deleted. */
     private static final String DISCARDED_PAYLOADS = MessageSql.expand("""
             DELETE FROM payload WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT ctid FROM payload
-              WHERE queue_id = :queueId AND NOT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId)
+              SELECT found.row_id FROM unnest(:discardedQueueId::int8[]) AS discarded(queue_id)
+              CROSS JOIN LATERAL (
+                SELECT ctid AS row_id FROM payload
+                WHERE ${inShard(queue_id)} AND queue_id = discarded.queue_id AND NOT EXISTS (
+                  SELECT 1 FROM active_consumer_group WHERE ${inShard(queue_id)} AND queue_id = discarded.queue_id)
+                LIMIT :limit) AS found
               LIMIT :limit))
             """);
 
-    private static final String FORGET_GROUP =
-            "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
+    private static final String FORGET_GROUPS =
+            "DELETE FROM discarded_consumer_group WHERE consumer_group_id = ANY (:consumerGroupId::int4[])";
 
     private static final String OLD_DEDUPLICATION = MessageSql.expand("""
             DELETE FROM fifo_deduplication WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
@@ -355,31 +368,35 @@ class MessageMaintenanceRepository {
                 .list();
     }
 
-    Optional<Discarded> lockDiscarded(Shard<Long> shard, long until) {
-        return shard.sql(jdbc, DISCARDED)
+    Shard<Discarded> lockDiscarded(Shard<Long> shard, long until) {
+        List<Discarded> locked = shard.sql(jdbc, DISCARDED)
                 .param("until", until)
+                .param("limit", DISCARDED_GROUPS)
                 .query((row, n) -> new Discarded(row.getInt("consumer_group_id"), row.getLong("queue_id")))
-                .optional();
+                .list();
+        return new Shard<>(locked, shard.queueIds());
     }
 
-    /** Deletes some rows of a discarded consumer group. When none are left, it deletes the group's own entry. */
-    int deleteSomeRows(Discarded discarded) {
-        Shard<Discarded> shard = Shard.of(discarded.queueId(), List.of(discarded));
+    /** Deletes some rows of discarded consumer groups, from the first table that has any. */
+    int deleteSomeRows(Shard<Discarded> shard) {
         for (String statement : DISCARDED_ROWS) {
-            int rows = shard.sql(jdbc, statement)
-                    .param("consumerGroupId", discarded.consumerGroupId())
-                    .param("limit", ROWS)
-                    .update();
+            int rows = withDiscarded(statement, shard).update();
             if (rows > 0) {
                 return rows;
             }
         }
-        int payloads = shard.sql(jdbc, DISCARDED_PAYLOADS).param("limit", ROWS).update();
-        return payloads > 0
-                ? payloads
-                : jdbc.sql(FORGET_GROUP)
-                        .param("consumerGroupId", discarded.consumerGroupId())
-                        .update();
+        return withDiscarded(DISCARDED_PAYLOADS, shard).update();
+    }
+
+    int forget(Shard<Discarded> shard) {
+        return withDiscarded(FORGET_GROUPS, shard).update();
+    }
+
+    private StatementSpec withDiscarded(String statement, Shard<Discarded> shard) {
+        return shard.sql(jdbc, statement)
+                .param("discardedQueueId", longs(shard.rows(), Discarded::queueId))
+                .param("consumerGroupId", ints(shard.rows(), Discarded::consumerGroupId))
+                .param("limit", ROWS);
     }
 
     int deleteDeduplicationIds(Shard<MaintainedConsumerGroup> shard, long expiredFrom, long until) {

@@ -159,13 +159,23 @@ public class MessageMaintenanceService {
         return sum(shardRunner.maintain(
                 transactions.call(() -> repository.queuesWithDiscarded(until)),
                 Long::longValue,
-                shard -> repository.lockDiscarded(shard, until).map(this::deleteSomeRows).stream()
-                        .toList()));
+                shard -> List.of(deleteSomeRows(repository.lockDiscarded(shard, until)))));
     }
 
-    private int deleteSomeRows(Discarded discarded) {
-        int archived = archives.deleteOrphans(discarded.queueId());
-        return archived > 0 ? archived : repository.deleteSomeRows(discarded);
+    /** Forgets the groups once nothing of them is left. */
+    private int deleteSomeRows(Shard<Discarded> discarded) {
+        int rows = repository.deleteSomeRows(discarded);
+        if (rows > 0) {
+            return rows;
+        }
+        return discarded.rows().stream()
+                .mapToLong(Discarded::queueId)
+                .distinct()
+                .sorted() // so that two servers cannot deadlock
+                .mapToInt(archives::deleteOrphans)
+                .filter(archived -> archived > 0)
+                .findFirst()
+                .orElseGet(() -> repository.forget(discarded));
     }
 
     /**
