@@ -85,10 +85,12 @@ class FileImport {
   /**
    * @param {(part: string) => Promise<Schemas['Imported']>} post
    * @param {() => void} progressed
+   * @param {boolean} isInDoubt whether the next part has had no answer. Stopping before it would forget its key
    */
-  async send(post, progressed) {
-    for await (const lines of parts(this.file, this.done)) {
-      if (this.isStopped) {
+  async send(post, progressed, isInDoubt) {
+    const first = this.done;
+    for await (const lines of parts(this.file, first)) {
+      if (this.isStopped && !(isInDoubt && this.done === first)) {
         return;
       }
       const text = lines.join('\n');
@@ -164,7 +166,8 @@ export class ImportPanel extends Component {
     const { job, change } = this;
     const { api, queue, group } = this.props;
     const { isDirected, messageGroup, convertBodies } = this.state;
-    if (!change.isInDoubt) {
+    const { isInDoubt } = change;
+    if (!isInDoubt) {
       // Otherwise the request must stay the same, even if the page has turned to another group
       this.options = {
         group: isDirected ? group.name : undefined,
@@ -179,6 +182,7 @@ export class ImportPanel extends Component {
       await job.send(
         (part) => api.request('POST', '/import', options, part),
         () => change.update(),
+        isInDoubt,
       );
     };
     job && !job.isComplete && change.run('Import', work);

@@ -112,6 +112,26 @@ class LostConnectionBrowserIT {
     }
 
     @Test
+    void anImportThatIsStoppedAsItContinuesStoresNothingTwice(@TempDir Path folder) throws IOException {
+        ConsoleClient client = new ConsoleClient(server);
+        loseSecondPart(client, folder);
+        pages.browser.driver().executeScript("""
+                new MutationObserver((_, observer) => {
+                  const stop = [...document.querySelectorAll('button')].find((each) => each.textContent === 'Stop');
+                  stop?.click();
+                  stop && observer.disconnect();
+                }).observe(document.body, { childList: true, subtree: true });
+                """);
+
+        pages.press("Import");
+        pages.seeText("Stopped after line 1,000");
+        pages.press("Import");
+
+        pages.seeText("Imported 1,100 messages");
+        assertThat(exportedLines(client)).isEqualTo(1_100);
+    }
+
+    @Test
     void anImportAsksAboutLinesWhoseOutcomeIsUnknown(@TempDir Path folder) throws IOException {
         ConsoleClient client = new ConsoleClient(server);
         loseSecondPart(client, folder);
