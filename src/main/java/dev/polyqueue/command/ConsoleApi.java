@@ -126,6 +126,7 @@ final class ConsoleApi {
 
     private Answer retried(Request request) {
         Deadline deadline = null;
+        String cause = "";
         for (Duration pause = FIRST_PAUSE; ; pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE))) {
             try {
                 Answer answer = client.send(request);
@@ -139,11 +140,14 @@ final class ConsoleApi {
                 if (!isTemporary(failure)
                         || !isRightUrl
                         || Objects.requireNonNull(deadline).hasPassed()) {
-                    boolean isUnknown = isRepeated
-                            || isTemporary(failure)
-                            || (failure instanceof RefusedException refused && refused.hasCode("OutcomeUnknown"));
+                    if (failure instanceof RefusedException refused && refused.hasCode("OutcomeUnknown")) {
+                        // Only the earlier attempt's answer says what is wrong
+                        throw new OutcomeUnknownException(new CommandException(cause + failure.getMessage(), failure));
+                    }
+                    boolean isUnknown = isRepeated || isTemporary(failure);
                     throw isUnknown && request.body() != null ? new OutcomeUnknownException(failure) : failure;
                 }
+                cause = isRepeated ? cause : failure.getMessage() + "\n";
                 Deadline.after(pause).await();
             }
         }

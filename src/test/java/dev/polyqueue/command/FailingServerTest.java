@@ -107,6 +107,15 @@ class FailingServerTest {
     }
 
     @Test
+    void anUnknownOutcomeComesWithTheFirstAttemptsReason() {
+        List<String> script = List.of(
+                "503 {\"code\": \"Unavailable\", \"detail\": \"The disk is full\"}",
+                "409 {\"code\": \"OutcomeUnknown\", \"detail\": \"Not repeated\"}");
+
+        assertThat(run(script, "pause", "q").expect(1)).containsSubsequence("The disk is full", "Not repeated");
+    }
+
+    @Test
     void onAFullDiskAChangeIsSentOnceWithoutAKey() {
         assertThat(run(List.of("507 {\"code\": \"KeyNotStored\"}", DROP), "pause", "q")
                         .expect(1))
