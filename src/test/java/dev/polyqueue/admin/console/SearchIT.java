@@ -81,6 +81,12 @@ class SearchIT {
         assertThat(search("known" + suffix, " " + ids.get(1) + " ")).containsExactly("b");
         client.sqs.receiveMessage(request -> request.queueUrl(queue).maxNumberOfMessages(10));
         assertThat(search("known" + suffix, ids.get(1))).containsExactly("b");
+
+        String byId = "/known" + suffix + "/messages?search=" + ids.get(1);
+        String past = "2000-01-01T00:00:00Z";
+        assertThat(bodies(byId + "&state=inFlight&sentAfter=" + past)).containsExactly("b");
+        assertThat(List.of("state=visible", "source=other", "sentBefore=" + past, "sentAfter=2200-01-01T00:00:00Z"))
+                .allSatisfy(other -> assertThat(bodies(byId + "&" + other)).isEmpty());
     }
 
     @Test

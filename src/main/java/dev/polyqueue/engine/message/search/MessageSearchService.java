@@ -92,7 +92,9 @@ public class MessageSearchService {
         if (!criteria.ids().isEmpty() && after == null) {
             Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
             if (found.isPresent()) {
-                return new SearchPage(List.of(found.get()), null, 1);
+                Optional<FoundMessage> matching =
+                        found.filter(each -> criteria.admits(each.message(), each.state(queue, now)));
+                return new SearchPage(matching.stream().toList(), null, 1);
             }
         }
         Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);

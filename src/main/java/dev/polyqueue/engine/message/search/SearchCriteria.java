@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.Message;
 import java.util.List;
 
 /**
@@ -31,6 +32,14 @@ public record SearchCriteria(
         long sentUntil,
         ArchiveCriteria archive,
         int bodyBytes) {
+
+    /** Checks a message that was found by its ID against the conditions that only the database's search checks. */
+    boolean admits(Message message, MessageState actual) {
+        return (state == MessageState.ANY || state == actual)
+                && message.sentAt() >= sentFrom
+                && message.sentAt() < sentUntil
+                && (source.isEmpty() || source.equals(message.deadLetterSource()));
+    }
 
     /** The same conditions for messages in another state, or read in another way. */
     public SearchCriteria with(MessageState newState, SearchOrder newOrder, int newBodyBytes) {
