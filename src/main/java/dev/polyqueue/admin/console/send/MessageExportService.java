@@ -17,6 +17,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,9 @@ class MessageExportService {
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("messages");
         criteria.remove("selection");
+        // Otherwise a producer that is faster than the download would keep it from ending
+        String start = Instant.ofEpochMilli(clocks.now(queue.account()) + 1).toString();
+        criteria.merge("sentBefore", start, (given, _) -> given.isEmpty() ? start : given);
         ConsoleMessageFilter filter =
                 causes.filter(criteria, queue, consumerGroup).withOrder(SearchOrder.AT_LEAST_ONCE, true);
         MessageExport.Source source;
