@@ -1665,7 +1665,7 @@ paths:
       - Messages
       summary: "Deletes, releases, redrives or replays all matching messages"
       description: |-
-        Selects those that match now, like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or select them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
+        Selects those that match now, like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or delete them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
 
         A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while its last replay is still in the queue. Messages that were removed in the console need `outcome=removed`.
       operationId: createTask

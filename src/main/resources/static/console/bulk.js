@@ -1,5 +1,5 @@
 import { Component, h } from './preact.module.js';
-import { server } from './api.js';
+import { NO_OUTCOME, server } from './api.js';
 import { isArchive } from './archive.js';
 import { Action } from './change.js';
 import { ask } from './dialog.js';
@@ -138,8 +138,14 @@ export function question(place, action, chosen, { isNamed = false } = {}) {
   const keys = (action === 'replay' ? chosen.toSorted(bySending) : chosen).map(({ key }) => key);
   const sources = [...new Set(chosen.map((each) => each.deadLetterSource).filter(Boolean))].join(' or ');
   const isRedrive = action === 'redrive';
-  const mayBeHeld = isNamed && !isArchived && action !== 'release';
-  const held = mayBeHeld ? `A consumer may be working on ${keys.length === 1 ? 'it' : 'them'}. ` : '';
+  const inFlight = chosen.filter(({ state }) => state === 'inFlight').length;
+  const mayBeHeld = (isNamed || inFlight > 0) && !isArchived && action !== 'release';
+  const held =
+    mayBeHeld && isRedrive && !isNamed
+      ? `${skipped(action, inFlight, queue, {}, false)} `
+      : mayBeHeld
+        ? `A consumer may be working on ${keys.length === 1 ? 'it' : 'them'}. `
+        : '';
   // Outside `run`, so that another attempt continues where the last one failed
   const result = { done: 0, changed: 0, withoutSource: 0 };
   let start = 0;
@@ -168,7 +174,10 @@ export function question(place, action, chosen, { isNamed = false } = {}) {
  * @param criteria as the server names them
  */
 export async function select({ api, group }, criteria) {
-  let selection = await api.request('POST', '/selections', { ...criteria, group: group.name });
+  let selection = await api.request('POST', '/selections', { ...criteria, group: group.name }).catch((failure) => {
+    // The server keeps no key for a selection, so another press makes a new one
+    throw failure.message.endsWith(NO_OUTCOME) ? new Error('The answer was lost, so nothing is selected.') : failure;
+  });
   for (let delay = 0; selection.status === 'selecting'; delay = POLL_INTERVAL) {
     await pause(delay);
     selection = await api.get(`/selections/${/** @type {'id'} */ (selection.id)}`);
@@ -198,7 +207,8 @@ function skipped(action, number, queue, criteria, wasSelected) {
         wasSelected && `${they} ${have} left the archive`,
       ]
     : [
-        action !== 'release' && criteria.state !== 'inFlight' && `${they} ${are} ${inFlight}`,
+        (action === 'redrive' || (action === 'delete' && criteria.state !== 'inFlight')) &&
+          `${they} ${are} ${inFlight}`,
         `${they} ${have} been received or deleted since you selected ${number === 1 ? 'it' : 'them'}`,
       ];
   return `${messages(number)} will be skipped, because ${reasons.filter(Boolean).join(', or ')}.`;
@@ -243,7 +253,7 @@ export function actOnAll(place, action, criteria, what, selection) {
     const spared = isReplay && !criteria.outcome ? ', except those that were removed in the console' : '';
     const scope = `${selection ? 'selected ' : ''}messages${what || ' in the queue'}${spared}`;
     const applies = changed > 0 ? `${left} This applies to all other ${scope}.` : `This applies to all ${scope}.`;
-    const nothing = changed > 0 ? left : `There are no messages${what}.`;
+    const nothing = changed > 0 ? left : `There are no messages${what}${spared}.`;
     return {
       warning,
       declined,
@@ -291,7 +301,7 @@ export class TaskNotice extends Component {
       isRunning && progress({ value: handled, max: selected, 'aria-label': doing }),
       span(
         isRunning
-          ? `${doing} messages: ${count(handled)} of ${count(selected)}`
+          ? `${doing} messages: ${count(done)} of ${count(selected - changed - withoutSource)}`
           : outcome(action, task, task.archived) + stopped,
       ),
       isRunning

@@ -68,6 +68,11 @@ abstract class BulkCommand extends ServerCommand {
         if (counted.skipped() > 0) {
             server.say("Not counting " + counted.skipped() + " to skip: " + counted.reasonToSkip() + ".");
         }
+        if (action.equals("replay")
+                && counted.count("selected") == 0
+                && !filter.parameters().containsKey("outcome")) {
+            server.say("To replay messages that an operator has deleted, add --where outcome=removed.");
+        }
         if (confirm(task, counted)) {
             task.finish(task.start());
         } else if (server.json) {

@@ -65,6 +65,9 @@ class ArchiveBrowserIT {
         deleteTicked("The archive will keep it for");
         pages.see(By.partialLinkText("Archive")).click();
         pages.see(By.cssSelector("tr.archived"));
+        pages.press("Replay all");
+        pages.seeText("except those that were removed in the console");
+        pages.press("Cancel");
         deleteTicked("This cannot be undone.");
 
         pages.seeText("No archived messages");

@@ -87,6 +87,22 @@ class BulkBrowserIT {
     }
 
     @Test
+    void theDialogsSayWhatBecomesOfATickedMessageInFlight() {
+        deadLetter("held", "a");
+        client.sqs.receiveMessage(
+                request -> request.queueUrl(client.urlOf("held-dead")).visibilityTimeout(600));
+        open("held-dead");
+        pages.see(CHOICE).click();
+
+        pages.press("Redrive");
+        pages.seeText("1 message is in flight, and is left to its consumer.");
+        pages.press("Cancel");
+        pages.see(By.cssSelector(".selection .danger")).click();
+        pages.seeText("A consumer may be working on it.");
+        pages.press("Cancel");
+    }
+
+    @Test
     void allMatchingMessagesAreCountedAndDeletedInTheBackground() {
         String queue = client.createQueue("many");
         for (int i = 0; i < 60; i++) {

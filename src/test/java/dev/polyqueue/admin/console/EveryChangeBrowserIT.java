@@ -244,21 +244,22 @@ class EveryChangeBrowserIT {
             preparation.execute();
             WebElement first = enabled(button);
             int before = requests.writes().size();
+            boolean isChange = !button.equals("Select all"); // a second press selects what matches then
+            String lost = isChange ? LOST : "so nothing is selected";
 
             requests.loseNextAnswer(VANISHING.contains(button));
             first.click();
-            pages.see(By.xpath("//*[@role='alert'][contains(., '%s')]".formatted(LOST)));
+            pages.see(By.xpath("//*[@role='alert'][contains(., '%s')]".formatted(lost)));
             WebElement second = enabled(button);
             assertThat(requests.writes()).as("after a lost answer").hasSize(before + 1);
 
             requests.pressAgainDuringNextWrite(second);
             new Actions(pages.browser.driver()).doubleClick(second).perform();
             pages.browser.await().until(driver -> requests.writes().size() > before + 1);
-            pages.seeNoText(LOST);
+            pages.seeNoText(lost);
 
             assertThat(requests.writes()).as("after a double press").hasSize(before + 2);
             assertThat(requests.status()).startsWith("2");
-            boolean isChange = !button.equals("Select all"); // a second press selects what matches then
             assertThat(requests.wasReplayed()).as("the retry changed nothing").isEqualTo(isChange);
             assertThat(pages.browser.complaints()).noneMatch(complaint -> complaint.contains("Uncaught"));
             walked.addAll(requests.callers());

@@ -62,6 +62,22 @@ class TaskScopeIT {
     }
 
     @Test
+    void aRedriveDoesNotCountOnAMessageInFlight() {
+        client.send(queue, "a");
+        receive();
+
+        String task = "/q/tasks/"
+                + client.post("/q/tasks?state=inFlight", "{\"action\":\"redrive\",\"start\":false}")
+                        .at("/id")
+                        .stringValue();
+
+        JsonNode counted = await().until(
+                        () -> client.get(task),
+                        found -> found.at("/status").stringValue().equals("selected"));
+        assertThat(counted.at("/changed").intValue()).isOne();
+    }
+
+    @Test
     void whatWasSentOrReceivedAfterTheListIsLeftAlone() {
         client.send(queue, "a", "b", "c");
         String first = receive();

@@ -58,7 +58,7 @@ class BulkController {
     /**
      * Deletes, releases, redrives or replays all matching messages. Selects those that match now, like
      * {@code listMessages}, and then changes them in the background. Messages that are received, moved or deleted in
-     * between are skipped. So are messages in flight, unless you release them or select them with
+     * between are skipped. So are messages in flight, unless you release them or delete them with
      * {@code state=inFlight}. They count as
      * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
      *

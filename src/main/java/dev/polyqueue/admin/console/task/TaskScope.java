@@ -33,10 +33,11 @@ record TaskScope(Queue queue, BulkAction action, SearchCriteria searched) {
         };
     }
 
+    /** A redrive never takes a selected message from its consumer. */
     private boolean isWantedInFlight() {
         return action == BulkAction.SELECT
                 || action == BulkAction.RELEASE
-                || searched.state() == MessageState.IN_FLIGHT;
+                || (action == BulkAction.DELETE && searched.state() == MessageState.IN_FLIGHT);
     }
 
     /** An operator has deleted or replaced such a message on purpose, so it is replayed only if asked for. */
