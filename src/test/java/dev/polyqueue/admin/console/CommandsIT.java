@@ -360,6 +360,13 @@ class CommandsIT {
             }
         }
 
-        assertThat(printed).contains("{\"id\": 4711}", "Redrove 1 message", "Imported 1 of 1", "Replayed 0", "outcome=removed", "Resumed");
+        assertThat(printed)
+                .contains(
+                        "{\"id\": 4711}",
+                        "Redrove 1 message",
+                        "Imported 1 of 1",
+                        "Replayed 0",
+                        "outcome=removed",
+                        "Resumed");
     }
 }

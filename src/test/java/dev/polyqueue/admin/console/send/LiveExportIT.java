@@ -2,10 +2,10 @@ package dev.polyqueue.admin.console.send;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.testtools.TestAccount;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.admin.testtools.TestAccount;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,12 +21,12 @@ class LiveExportIT {
     void whatIsSentAfterTheStartIsLeftOut() {
         TestServer server = TestServer.shared();
         TestAccount account = TestAccount.on(server);
-        String url = account.sqs.createQueue(request -> request.queueName("live")).queueUrl();
+        String url =
+                account.sqs.createQueue(request -> request.queueName("live")).queueUrl();
         Queue queue = server.bean(QueueService.class).ofAccount(account.number).getFirst();
         account.send(url, "before");
 
-        try (MessageExport export =
-                server.bean(MessageExportService.class).export(queue, null, Map.of(), null, null)) {
+        try (MessageExport export = server.bean(MessageExportService.class).export(queue, null, Map.of(), null, null)) {
             server.bean(ClockRegistry.class).advance(account.number, Duration.ofSeconds(1));
             account.send(url, "after");
 
