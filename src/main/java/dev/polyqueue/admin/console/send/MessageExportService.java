@@ -72,8 +72,10 @@ class MessageExportService {
         criteria.remove("messages");
         criteria.remove("selection");
         // Otherwise a producer that is faster than the download would keep it from ending
-        String start = Instant.ofEpochMilli(clocks.now(queue.account()) + 1).toString();
-        criteria.merge("sentBefore", start, (given, _) -> given.isEmpty() ? start : given);
+        long sentBefore = Math.min(
+                ConsoleMessageFilter.time("sentBefore", criteria.get("sentBefore"), Long.MAX_VALUE),
+                clocks.now(queue.account()) + 1);
+        criteria.put("sentBefore", Instant.ofEpochMilli(sentBefore).toString());
         ConsoleMessageFilter filter =
                 causes.filter(criteria, queue, consumerGroup).withOrder(SearchOrder.AT_LEAST_ONCE, true);
         MessageExport.Source source;

@@ -12,13 +12,15 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls the service, because over HTTP the buffers hide when the server reads. */
 class LiveExportIT {
 
-    @Test
-    void whatIsSentAfterTheStartIsLeftOut() {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "2200-01-01T00:00:00Z"})
+    void whatIsSentAfterTheStartIsLeftOut(String sentBefore) {
         TestServer server = TestServer.shared();
         TestAccount account = TestAccount.on(server);
         String url =
@@ -26,7 +28,8 @@ class LiveExportIT {
         Queue queue = server.bean(QueueService.class).ofAccount(account.number).getFirst();
         account.send(url, "before");
 
-        try (MessageExport export = server.bean(MessageExportService.class).export(queue, null, Map.of(), null, null)) {
+        try (MessageExport export = server.bean(MessageExportService.class)
+                .export(queue, null, Map.of("sentBefore", sentBefore), null, null)) {
             server.bean(ClockRegistry.class).advance(account.number, Duration.ofSeconds(1));
             account.send(url, "after");
 
