@@ -112,12 +112,12 @@ class StartsTogetherIT {
                 "the file",
                 List.of("name", "sqs", "sns", "lambda", "oci", "mns"),
                 problems);
-        StandardEnvironment environment = new StandardEnvironment();
+        ApiSettings settings = new ApiSettings(new StandardEnvironment());
         return List.of(new SqsSection(), new SnsSection(), new LambdaSection(), new OciSection(), new MnsSection())
                 .stream()
                 .map(part -> part.read(
                         List.of(Objects.requireNonNull(file.value(part.key()))),
-                        environment,
+                        settings,
                         AccountMapping.AS_DECLARED,
                         problems))
                 .toList();

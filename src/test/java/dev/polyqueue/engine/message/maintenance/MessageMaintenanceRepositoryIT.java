@@ -82,7 +82,8 @@ class MessageMaintenanceRepositoryIT {
                 "INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) VALUES (11, 1, 1), (12, 1, 2)");
 
         try (HeldLock other = HeldLock.on(DATABASE, "discarded_consumer_group WHERE consumer_group_id = 11")) {
-            assertThat(repository.lockDiscarded(Shard.of(1, List.of()), 2)).contains(new Discarded(12, 1));
+            assertThat(repository.lockDiscarded(Shard.of(1, List.of()), 2).rows())
+                    .containsExactly(new Discarded(12, 1));
         }
     }
 
@@ -92,11 +93,11 @@ class MessageMaintenanceRepositoryIT {
                 INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id) VALUES (2, 0, 22);
                 INSERT INTO payload (queue_id, id, body) VALUES (2, 1, 'shared')""");
 
-        repository.deleteSomeRows(new Discarded(21, 2));
+        repository.deleteSomeRows(Shard.of(2, List.of(new Discarded(21, 2))));
         assertThat(jdbc.queryForList("SELECT id FROM payload")).hasSize(1);
 
         jdbc.execute("DELETE FROM active_consumer_group WHERE queue_id = 2");
-        repository.deleteSomeRows(new Discarded(22, 2));
+        repository.deleteSomeRows(Shard.of(2, List.of(new Discarded(22, 2))));
         assertThat(jdbc.queryForList("SELECT id FROM payload")).isEmpty();
     }
 }
