@@ -64,13 +64,15 @@
          compiler (level 4) pays off for full-size unit tests, and for a run of all slow tests -->
     <test.compiler-level>1</test.compiler-level>
     <unit-test.compiler-level>${test.compiler-level}</unit-test.compiler-level>
+    <!-- for options that not every system has -->
+    <test.jvm-options/>
     <!-- Compiled code is kept. Spring Boot's metrics keep soft references to stopped servers, which would fill the
          heap. The heap's size is fixed, because a server would otherwise shrink it (see IdleHeap) -->
     <argLine>
       -Dtest.full-size=${test.full-size} -Xms${test.heap} -Xmx${test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
       -XX:TieredStopAtLevel=${test.compiler-level} -XX:ReservedCodeCacheSize=500m -XX:-UseCodeCacheFlushing
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-      -Djava.util.concurrent.ForkJoinPool.common.parallelism=2
+      -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 ${test.jvm-options}
       --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
     </argLine>
     <!-- OCI and MNS each have two SDKs with the same class names. Tests use OCI's modules and MNS 2, except in
