@@ -34,6 +34,11 @@ public final class Rsa {
 
     private Rsa() {}
 
+    /** Returns once the library has been loaded or given up, by this thread or another. */
+    static void awaitLibrary() {
+        // Java lets no call begin before the class is initialized
+    }
+
     /** Blocks for up to a few seconds. */
     public static KeyPair generateKeyPair() throws GeneralSecurityException {
         KeyPairGenerator generator =

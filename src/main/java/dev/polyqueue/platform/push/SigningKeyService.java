@@ -3,6 +3,7 @@ package dev.polyqueue.platform.push;
 import dev.polyqueue.engine.secret.ClusterSecretService;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
@@ -11,7 +12,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Provides the key that signs pushes. */
 @Service
-public class SigningKeyService {
+public class SigningKeyService implements DisposableBean {
 
     private final ClusterSecretService secrets;
     private final ErrorHandler failures;
@@ -43,6 +44,12 @@ public class SigningKeyService {
         } finally {
             prepared.complete(null);
         }
+    }
+
+    /** An exit while the preparation is unpacking the RSA library would leave a temporary directory behind. */
+    @Override
+    public void destroy() {
+        Rsa.awaitLibrary();
     }
 
     /** A backup of another installation has another key. */
