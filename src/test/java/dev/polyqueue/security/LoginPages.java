@@ -11,10 +11,15 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 /** The login page and the console in a browser, used as a person would. */
 final class LoginPages implements AutoCloseable {
 
-    final Browser browser = Browser.start();
+    final Browser browser;
     private final String url;
 
     LoginPages(String url) {
+        this(url, Browser.start());
+    }
+
+    LoginPages(String url, Browser browser) {
+        this.browser = browser;
         this.url = url;
     }
 

@@ -25,6 +25,7 @@ import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestServer;
@@ -217,7 +218,7 @@ class ReverseProxyIT {
 
     @Test
     void bothLoginsAndTheConsoleWorkInABrowser() {
-        try (LoginPages pages = new LoginPages(nginx.url())) {
+        try (LoginPages pages = new LoginPages(nginx.url(), Browser.recordingRequests())) {
             pages.open("/");
             pages.logInAtProvider("admin");
             assertThat(pages.user()).containsExactly("admin", "operator");
@@ -242,7 +243,7 @@ class ReverseProxyIT {
     @CsvSource({"Amazon SQS, ListQueues", "Test tools, resetClock"})
     void swaggerUiWorksInABrowser(String document, String operation) throws IOException {
         requireKeys(false); // Swagger UI cannot sign
-        try (LoginPages pages = new LoginPages(nginx.url())) {
+        try (LoginPages pages = new LoginPages(nginx.url(), Browser.recordingRequests())) {
             pages.open("/swagger-ui.html");
             pages.logIn(TestUsers.OPERATOR, TestUsers.PASSWORD);
 

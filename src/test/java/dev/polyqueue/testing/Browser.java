@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.logging.Level;
@@ -32,14 +33,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A headless Chromium that records its requests and console errors. Tests use it one after the other, each in a new
- * tab. It resolves {@code polyqueue} and {@code *.example} to this machine.
+ * A headless Chromium that records its console errors. Tests use it one after the other, each in a new tab. It
+ * resolves {@code polyqueue} and {@code *.example} to this machine.
  */
 public final class Browser implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(Math.min(60, Patience.TIMEOUT.toSeconds()));
     static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
+    private static final Deque<ChromeDriver> IDLE_RECORDING = new ConcurrentLinkedDeque<>();
 
     private static final String SERIOUS_FINDINGS = """
             return axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => violations
@@ -51,19 +53,29 @@ public final class Browser implements AutoCloseable {
     private static final String FINISH_TRANSITIONS =
             "document.getAnimations().filter(each => each instanceof CSSTransition).forEach(each => each.finish())";
 
+    private final boolean recordsRequests;
     private final ChromeDriver driver;
 
-    private Browser(ChromeDriver driver) {
-        this.driver = driver;
+    private Browser(boolean recordsRequests) {
+        this.recordsRequests = recordsRequests;
+        this.driver = Objects.requireNonNullElseGet(pool().poll(), () -> launch(recordsRequests));
     }
 
     /** Takes an idle browser, or starts one, which takes seconds. Skips the test if Chromium is not installed. */
     public static Browser start() {
-        ChromeDriver idle = IDLE.poll();
-        return new Browser(idle == null ? launch() : idle);
+        return new Browser(false);
     }
 
-    private static ChromeDriver launch() {
+    /** Like {@link #start}, for a test that needs {@link #requests}. Recording them is costly. */
+    public static Browser recordingRequests() {
+        return new Browser(true);
+    }
+
+    private Deque<ChromeDriver> pool() {
+        return recordsRequests ? IDLE_RECORDING : IDLE;
+    }
+
+    private static ChromeDriver launch(boolean recordsRequests) {
         // The headless shell needs little more than half the processor time
         Optional<Path> chromium = program("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
         Optional<Path> chromedriver = program("chromedriver");
@@ -72,7 +84,9 @@ public final class Browser implements AutoCloseable {
                 "no Chromium here, so no browser test: it needs the packages chromium and chromium-driver");
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
-        logs.enable(LogType.PERFORMANCE, Level.ALL);
+        if (recordsRequests) {
+            logs.enable(LogType.PERFORMANCE, Level.ALL);
+        }
         ChromeOptions options = new ChromeOptions()
                 .setBinary(chromium.get().toFile())
                 .addArguments(
@@ -181,8 +195,10 @@ public final class Browser implements AutoCloseable {
         driver.switchTo().window(empty);
         driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
         complaints();
-        requests();
-        IDLE.push(driver);
+        if (recordsRequests) {
+            requests();
+        }
+        pool().push(driver);
     }
 
     /** The first of these programs that is on the {@code PATH}. */

@@ -30,7 +30,7 @@ class ConsoleBrowserIT {
     @BeforeAll
     static void start() {
         server = TestServer.start(); // not shared: its list must have only these queues
-        pages = new ConsolePages(server);
+        pages = new ConsolePages(server, Browser.recordingRequests());
         browser = pages.browser;
         client = new ConsoleClient(server);
         client.createQueue("orders-dead");

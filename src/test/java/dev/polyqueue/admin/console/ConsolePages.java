@@ -16,10 +16,15 @@ import org.openqa.selenium.support.ui.Select;
 /** The pages of a server's console in a browser, used as a person would. */
 final class ConsolePages implements AutoCloseable {
 
-    final Browser browser = Browser.start();
+    final Browser browser;
     private final String url;
 
     ConsolePages(TestServer server) {
+        this(server, Browser.start());
+    }
+
+    ConsolePages(TestServer server, Browser browser) {
+        this.browser = browser;
         this.url = server.url();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.Slow;
@@ -35,7 +36,7 @@ class FlowBrowserIT {
 
     @BeforeAll
     static void start() {
-        pages = new ConsolePages(TestServer.shared());
+        pages = new ConsolePages(TestServer.shared(), Browser.recordingRequests());
     }
 
     @AfterAll

@@ -89,7 +89,7 @@ class SwaggerUiBrowserIT {
 
     @BeforeAll
     static void start() {
-        browser = Browser.start();
+        browser = Browser.recordingRequests();
         server = TestServer.start(); // not shared: other tests may use the same queue names
     }
 
