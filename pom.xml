@@ -61,7 +61,8 @@
     <!-- these variables must be hidden before a JVM starts; the class TestEnvironment hides the rest -->
     <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden>
     <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler (level 1). The optimizing
-         compiler (level 4) pays off for full-size unit tests, and for a run of all slow tests -->
+         compiler (level 4) pays off for full-size unit tests, and for a run of all slow tests, where it inlines as
+         little as in the image -->
     <test.compiler-level>1</test.compiler-level>
     <unit-test.compiler-level>${test.compiler-level}</unit-test.compiler-level>
     <!-- for options that not every system has -->
@@ -71,6 +72,7 @@
     <argLine>
       -Dtest.full-size=${test.full-size} -Xms${test.heap} -Xmx${test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
       -XX:TieredStopAtLevel=${test.compiler-level} -XX:ReservedCodeCacheSize=500m -XX:-UseCodeCacheFlushing
+      -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 ${test.jvm-options}
       --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
