@@ -96,6 +96,13 @@ has_option() {
   [[ " $given ${_JAVA_OPTIONS:-}" =~ [[:space:]\"\']$1 ]]
 }
 
+# As on the test clients' server, which LeaseCommand explains
+if [[ "$given ${options[*]}" == *-XX:TieredStopAtLevel=1* ]]; then
+  for option in -XX:ReservedCodeCacheSize=200m -XX:CompileThresholdScaling=0.1; do
+    has_option "${option%=*}=" || options=("$option" "${options[@]}")
+  done
+fi
+
 # The initial heap is 1/64 of the memory limit. Below 1 GiB, that is too small for the AOT cache's objects, and Java
 # exits. It also exits if the user's initial heap is smaller than our minimum
 has_option '-(Xms|XX:(Initial|Min)HeapSize=)' || options=(-XX:MinHeapSize=32m "${options[@]}")

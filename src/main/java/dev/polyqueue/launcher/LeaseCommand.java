@@ -223,6 +223,8 @@ final class LeaseCommand {
         List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
         // The quick compiler's default of 48 MB fills up within a few test runs, and requests fail while it is full
         options.add("-XX:ReservedCodeCacheSize=200m");
+        // Code that runs once per test would otherwise be interpreted for the first 200 tests
+        options.add("-XX:CompileThresholdScaling=0.1");
         options.add("-XX:-UsePerfData"); // a killed JVM would leave the file behind
         return options;
     }

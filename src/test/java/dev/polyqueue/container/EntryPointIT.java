@@ -221,6 +221,24 @@ class EntryPointIT {
                 .allMatch(option -> option.contains(compiler));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            A=b                                                                      |                         |
+            POLYQUEUE_THROWAWAY=true                                                 | -XX:TieredStopAtLevel=4 |
+            POLYQUEUE_THROWAWAY=true                                                 |                         | 0.1 200m
+            A=b                                                                      | -XX:TieredStopAtLevel=1 | 0.1 200m
+            POLYQUEUE_THROWAWAY=true JAVA_TOOL_OPTIONS=-XX:ReservedCodeCacheSize=90m |                         | 0.1
+            """)
+    void theQuickCompilerStartsEarlyAndHasRoomForItsCode(
+            String variables, @Nullable String argument, @Nullable String values) throws Exception {
+        List<String> options = javaArguments(List.of(variables.split(" ", -1)), argument);
+
+        assertThat(options)
+                .filteredOn(option -> option.matches("-XX:(CompileThresholdScaling|ReservedCodeCacheSize)=.*"))
+                .map(option -> option.replaceFirst(".*=", ""))
+                .containsExactly(values == null ? new String[0] : values.split(" ", -1));
+    }
+
     /** {@code scripts/containers.sh} shows that the image then starts under a memory limit. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
