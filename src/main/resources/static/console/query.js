@@ -255,8 +255,8 @@ export class PagedQuery extends Query {
       do {
         const items = list?.items ?? [];
         const page = await readPage(Math.min(MAX_PAGE, wanted - items.length), list);
-        const known = new Set(items.map(idOf)); // an item that has changed between two pages may be on both
-        list = { ...page, wanted, items: [...items, ...page.items.filter((item) => !known.has(idOf(item)))] };
+        const byId = Map.groupBy([...items, ...page.items], idOf); // an item that changes meanwhile can come twice
+        list = { ...page, wanted, items: Array.from(byId.values(), ([first]) => first) };
       } while (list.next !== undefined && list.items.length < wanted && performance.now() < end && step(list));
       return before && (isPoll || (isReload && isHeld?.())) ? merge(list, before) : list;
     };

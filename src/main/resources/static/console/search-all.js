@@ -90,7 +90,7 @@ async function departed(parameters, before, limit) {
     next,
     isForgotten: forgotten,
     items: entries.reverse().map((entry) => ({
-      key: keyOf(entry),
+      key: [keyOf(entry), entry.messageId, entry.event.consumerGroup].join(' '), // an expiry has many entries
       href: addressInTail(entry),
       state: eventName(entry.event),
       source: sourceName(entry.event),

@@ -54,6 +54,45 @@ class ArchiveBrowserIT {
     }
 
     @Test
+    void aMessageThatFinishesDuringASearchIsListedOnce() {
+        client.change("PATCH", "/orders", "{'archive':'7d'}");
+        client.passThrough(queue, "late");
+        pages.open("search?account=" + client.account);
+        // The server has read the message in its queue, and then in the archive
+        pages.browser.driver().executeScript("""
+                const send = window.fetch;
+                window.fetch = async (address, options) => {
+                  const response = await send(address, options);
+                  if (!String(address).includes('/search?')) return response;
+                  const page = await response.json();
+                  const [found] = page.results;
+                  page.results.unshift({ ...found, message: { ...found.message, archived: undefined, state: 'visible' } });
+                  return Response.json(page);
+                };
+                """);
+
+        pages.see(By.cssSelector("main input[type=search]")).sendKeys("late");
+
+        pages.seeTexts("[aria-label='In queues and archives'] a.row", "Visible");
+    }
+
+    @Test
+    void aSearchListsEachConsumerGroupsCopyOfAPurgedMessage() {
+        client.declare("""
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - {displayName: billing, capabilities: [{type: CONSUMER_GROUPS}], consumerGroups: [{displayName: audit}]}
+                """);
+        client.post("/billing/messages", "{\"body\":\"bill\"}");
+        client.status("POST", "/billing/purge");
+
+        pages.open("search?value=bill&account=" + client.account);
+
+        pages.seeTexts("[aria-label='Passed through'] a.row", "Purged", "Purged");
+    }
+
+    @Test
     void theDialogsSayWhatTheArchiveKeeps() {
         client.change("PATCH", "/orders", "{'archive':'7d'}");
         client.send(queue, "private");
