@@ -1667,7 +1667,7 @@ paths:
       description: |-
         Selects those that match now, like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or delete them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
 
-        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while its last replay is still in the queue. Messages that were removed in the console need `outcome=removed`.
+        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while a replay of it is still in the queue. Messages that were removed in the console need `outcome=removed`.
       operationId: createTask
       parameters:
       - name: queue
@@ -3571,7 +3571,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
+          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or that have a replay still in the queue"
         withoutSource:
           type: integer
           format: int64
@@ -5748,7 +5748,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or whose last replay is still in the queue"
+          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or that have a replay still in the queue"
         withoutSource:
           type: integer
           format: int64

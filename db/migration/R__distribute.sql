@@ -17,7 +17,7 @@ BEGIN
         SELECT wanted FROM unnest(ARRAY['active_consumer_group', 'delivery', 'moved_delivery', 'payload', 'fifo_delivery',
             'fifo_message_group', 'fifo_deduplication', 'receive_attempt', 'publication', 'push', 'topic_sequence',
             'topic_deduplication', 'dead_letter_address', 'archived_message', 'archive_usage',
-            'latest_replay']::regclass[]) AS wanted
+            'replay_record']::regclass[]) AS wanted
         WHERE wanted <> ALL (ARRAY(SELECT logicalrelid FROM pg_dist_partition)));
 
     -- Other servers may be running. A deadlock with one of them costs nothing before the work has begun.

@@ -90,7 +90,7 @@ class KeptServerIT {
             "payload",
             "archived_message",
             "archive_usage",
-            "latest_replay",
+            "replay_record",
             "fifo_delivery",
             "fifo_message_group",
             "fifo_deduplication",
@@ -513,7 +513,8 @@ class KeptServerIT {
         Run run = lease(withDebugger(ServerProcess.freePort()));
 
         assertThat(run.output()).contains("will keep it").doesNotContain("cannot keep");
-        assertThat(keptServer(run).process().info().commandLine().orElseThrow()).contains(extracted.toString());
+        assertThat(keptServer(run).process().info().commandLine().orElseThrow())
+                .contains(extracted.toString(), "-XX:CompileThresholdScaling=");
         run.finish();
         assertKeptInCacheDespiteNewerJars(extracted);
     }

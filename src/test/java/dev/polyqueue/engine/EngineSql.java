@@ -19,7 +19,7 @@ final class EngineSql {
     /** A regular expression for the tables that Citus distributes. */
     static final String DISTRIBUTED_TABLE =
             "(active_consumer_group|delivery|moved_delivery|dead_letter_address|payload|archived_message|archive_usage"
-                    + "|latest_replay|fifo_\\w+|receive_attempt|publication|push|topic_\\w+)\\b";
+                    + "|replay_record|fifo_\\w+|receive_attempt|publication|push|topic_\\w+)\\b";
 
     /** Statements that Citus runs on all shards. None of them may be on the path of a message. */
     static final Set<String> ALL_SHARDS =

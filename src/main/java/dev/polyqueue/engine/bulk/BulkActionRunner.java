@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveRepository;
 import dev.polyqueue.engine.message.archive.Archiving;
-import dev.polyqueue.engine.message.archive.LatestReplayRepository;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -38,7 +38,7 @@ class BulkActionRunner {
     private final ArchiveRepository archives;
     private final ArchivePolicy policy;
     private final MessageReplayer replayer;
-    private final LatestReplayRepository replays;
+    private final ReplayRecordRepository replays;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
@@ -49,7 +49,7 @@ class BulkActionRunner {
             ArchiveRepository archives,
             ArchivePolicy policy,
             MessageReplayer replayer,
-            LatestReplayRepository replays,
+            ReplayRecordRepository replays,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.selected = selected;

@@ -6,7 +6,7 @@ package dev.polyqueue.engine.bulk;
  * @param done messages that were deleted, released, redriven or replayed
  * @param changed messages that were skipped because they were received, deleted or moved after being
  *     selected, or because they are too large for this server. A replay also skips those that another has
- *     sent since, or whose last replay is still in the queue
+ *     sent since, or that have a replay still in the queue
  * @param withoutSource dead letters that were skipped because there is no queue to return them to
  */
 public record BulkResult(long done, long changed, long withoutSource) {

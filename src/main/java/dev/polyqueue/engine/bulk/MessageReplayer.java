@@ -58,7 +58,7 @@ class MessageReplayer {
 
     /**
      * Replays messages in the given order, but only the first ones if all would be too large for one step. Skips those
-     * that were replayed or deleted since their selection, and those whose latest replay is still waiting. A message
+     * that were replayed or deleted since their selection, and those with a replay that is still waiting. A message
      * and its replays count as one.
      *
      * @throws dev.polyqueue.engine.QueueChangedException if the queue is outdated
@@ -85,7 +85,8 @@ class MessageReplayer {
         if (!chosen.isEmpty()) {
             disk.require(bytes);
             try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
-                repository.record(selection, chosen, send(selection.queue(), repository.read(selection, chosen)));
+                List<RoutedMessage> routed = repository.read(selection, chosen);
+                repository.record(selection, chosen, routed, send(selection.queue(), routed));
             }
         }
         return new BulkStep(chosen, List.of(), new BulkResult(chosen.size(), handled - chosen.size(), 0));

@@ -11,7 +11,8 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReplayOrigin;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
-import dev.polyqueue.engine.message.archive.LatestReplayRepository;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository.Replay;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
@@ -22,13 +23,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** Reads archived messages for a replay, and records the latest replay of each origin. */
+/** Reads archived messages for a replay, and records the replays. */
 @Repository
 class ReplayRepository {
 
@@ -51,15 +51,14 @@ class ReplayRepository {
               LIMIT 1 FOR UPDATE) AS found
             """, SELECTED);
 
-    /** Joins each selected message with its origin's latest replay, and leaves out those that have none. */
-    private static final Map<String, String> LATEST = Map.of("withLatest", MessageSql.expand("""
+    /** Joins each selected message with the records of its origin's replays, and leaves out those that have none. */
+    private static final Map<String, String> REPLAYS = Map.of("withReplays", MessageSql.expand("""
             ${selected}
             CROSS JOIN LATERAL (
-              SELECT replay_key, sent_at, recorded_at FROM latest_replay
+              SELECT replay_key, message_group, sent_at, recorded_at FROM replay_record
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND origin_id = key.origin_id
-              LIMIT 1) AS latest
-            CROSS JOIN LATERAL (
-              SELECT bucket, message_group FROM archived_message WHERE ${isSelected} LIMIT 1) AS original
+              OFFSET 0) AS replay
+            CROSS JOIN LATERAL (SELECT bucket FROM archived_message WHERE ${isSelected} LIMIT 1) AS original
             """, SELECTED));
 
     /**
@@ -67,21 +66,21 @@ class ReplayRepository {
      * was last moved to, and among the received messages. In OCI, that move can be from before a redrive.
      */
     private static final String ALREADY_REPLAYED = MessageSql.expand("""
-            SELECT key.origin_id FROM ${withLatest}
+            SELECT key.origin_id FROM ${withReplays}
             LEFT JOIN LATERAL (
               SELECT bucket, visible_at FROM moved_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = latest.replay_key
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = replay.replay_key
               LIMIT 1) AS moved ON true
-            WHERE latest.recorded_at >= :requestedAt
+            WHERE replay.recorded_at >= :requestedAt
                OR (SELECT true FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND bucket = original.bucket AND visible_at = latest.sent_at AND id = latest.replay_key
+                     AND bucket = original.bucket AND visible_at = replay.sent_at AND id = replay.replay_key
                    LIMIT 1)
                OR (SELECT true FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND bucket = moved.bucket AND visible_at = moved.visible_at AND id = latest.replay_key
+                     AND bucket = moved.bucket AND visible_at = moved.visible_at AND id = replay.replay_key
                    LIMIT 1)
-               OR latest.replay_key IN (
+               OR replay.replay_key IN (
                    SELECT id FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                      AND bucket IN (${receivedBucket}, ${groupedReceivedBucket})
@@ -89,16 +88,16 @@ class ReplayRepository {
                    SELECT id FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                      AND receive_count > 0 AND (bucket >= 0 OR channel IS NOT NULL))
-            """, LATEST);
+            """, REPLAYS);
 
     private static final String ALREADY_REPLAYED_FIFO = MessageSql.expand("""
-            SELECT key.origin_id FROM ${withLatest}
-            WHERE latest.recorded_at >= :requestedAt
+            SELECT key.origin_id FROM ${withReplays}
+            WHERE replay.recorded_at >= :requestedAt
                OR (SELECT true FROM fifo_delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND message_group = original.message_group AND sequence = latest.replay_key
+                     AND message_group = replay.message_group AND sequence = replay.replay_key
                    LIMIT 1)
-            """, LATEST);
+            """, REPLAYS);
 
     private static final String READ = MessageSql.expand("""
             SELECT found.* FROM ${selected}
@@ -116,15 +115,18 @@ class ReplayRepository {
             FROM found WHERE queue_id = :queueId AND archived_message.ctid = found.row_id
             """, SELECTED);
 
+    private static final String FORGET = forgetUnless(ALREADY_REPLAYED);
+    private static final String FORGET_FIFO = forgetUnless(ALREADY_REPLAYED_FIFO);
+
     /** The system attribute that names a fair queue's message group, of which a delivery has only a hash. */
     private static final String MESSAGE_GROUP = "MessageGroupId";
 
     private final JdbcClient jdbc;
-    private final LatestReplayRepository latest;
+    private final ReplayRecordRepository records;
 
-    ReplayRepository(JdbcClient jdbc, LatestReplayRepository latest) {
+    ReplayRepository(JdbcClient jdbc, ReplayRecordRepository records) {
         this.jdbc = jdbc;
-        this.latest = latest;
+        this.records = records;
     }
 
     /** Locks the messages that are as they were selected, and returns their sizes by ID. */
@@ -137,11 +139,10 @@ class ReplayRepository {
         return sizes;
     }
 
-    /** The messages' origins whose latest replay is still in the consumer group, or was sent after the request. */
+    /** The messages' origins with a replay that is still in the consumer group, or was sent after the request. */
     Set<Long> alreadyReplayed(Selection selection, List<MessagePosition> messages) {
         return Set.copyOf(
                 sql(selection.queue().isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, selection, messages)
-                        .param("requestedAt", selection.requestedAt())
                         .query((row, _) -> row.getLong("origin_id"))
                         .list());
     }
@@ -179,25 +180,50 @@ class ReplayRepository {
                 null);
     }
 
-    /** @param replays one for each message, all sent at the same time */
-    void record(Selection selection, List<MessagePosition> messages, List<SentMessage> replays) {
+    /**
+     * Replaces the records of the origins' earlier replays, none of which is waiting.
+     *
+     * @param routed one for each message
+     * @param sent their results, all from the same time
+     */
+    void record(
+            Selection selection, List<MessagePosition> messages, List<RoutedMessage> routed, List<SentMessage> sent) {
+        sql(selection.queue().isFifo() ? FORGET_FIFO : FORGET, selection, messages)
+                .update();
         sql(COUNT, selection, messages).update();
-        SortedMap<Long, Long> keys = new TreeMap<>();
-        for (int i = 0; i < messages.size(); i++) {
-            SentMessage replay = replays.get(i);
-            keys.put(messages.get(i).originId(), selection.queue().isFifo() ? replay.sequence() : replay.id());
-        }
-        latest.record(
+        List<Replay> replays = IntStream.range(0, messages.size())
+                .mapToObj(i -> new Replay(
+                        messages.get(i).originId(),
+                        selection.queue().isFifo()
+                                ? sent.get(i).sequence()
+                                : sent.get(i).id(),
+                        routed.get(i).message().messageGroup()))
+                .toList();
+        records.record(
                 selection.queue().id(),
                 selection.consumerGroup().id(),
-                keys,
-                replays.getFirst().sentAt());
+                replays,
+                sent.getFirst().sentAt());
+    }
+
+    /** Checks again, because a replay may have been redriven meanwhile. Skips a record that a redrive has locked. */
+    private static String forgetUnless(String alreadyReplayed) {
+        return """
+                DELETE FROM replay_record WHERE queue_id = :queueId AND ctid = ANY (ARRAY(
+                  SELECT found.row_id FROM unnest(:originId::int8[]) AS key(origin_id)
+                  CROSS JOIN LATERAL (
+                    SELECT ctid AS row_id FROM replay_record
+                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND origin_id = key.origin_id
+                    FOR UPDATE SKIP LOCKED) AS found
+                  WHERE key.origin_id NOT IN (%s)))
+                """.formatted(alreadyReplayed);
     }
 
     private StatementSpec sql(String statement, Selection selection, List<MessagePosition> messages) {
         return jdbc.sql(statement)
                 .param("queueId", selection.queue().id())
                 .param("consumerGroupId", selection.consumerGroup().id())
+                .param("requestedAt", selection.requestedAt())
                 .param("archiveId", selection.consumerGroup().archiveId())
                 .param("finishedAt", longs(messages, MessagePosition::visibleAt))
                 .param("id", longs(messages, MessagePosition::id))

@@ -195,7 +195,7 @@ class SelectedMessageRepository {
                 .update();
     }
 
-    /** Marks an archived message whose last replay is still in the queue, so that {@link #sortForReplay} skips it. */
+    /** Marks an archived message that has a replay still in the queue, so that {@link #sortForReplay} skips it. */
     static MessagePosition stillWaiting(MessagePosition message) {
         return new MessagePosition(
                 STILL_WAITING,
@@ -319,7 +319,8 @@ class SelectedMessageRepository {
                         seen)
                 .query((row, _) -> {
                     long id = row.getLong("id");
-                    return new Moved(id, id, queue, target, 0, PackedAttributes.replayOf(row.getBytes("attributes")));
+                    return new Moved(
+                            id, id, queue, target, 0, null, PackedAttributes.replayOf(row.getBytes("attributes")));
                 })
                 .list();
     }

@@ -55,6 +55,7 @@ public interface MessageObserver {
      * @param newId its current ID
      * @param consumerGroup the destination's consumer group that now holds it
      * @param sequence its current sequence number in a FIFO queue, else 0
+     * @param messageGroup its current message group in a FIFO queue
      * @param replayOf null unless it is a replay
      */
     record Moved(
@@ -63,11 +64,18 @@ public interface MessageObserver {
             Queue destination,
             ConsumerGroup consumerGroup,
             long sequence,
+            @Nullable String messageGroup,
             @Nullable ReplayOrigin replayOf) {
 
         /** A message that is now in the primary consumer group. */
-        public Moved(long id, long newId, Queue destination, long sequence, @Nullable ReplayOrigin replayOf) {
-            this(id, newId, destination, destination.primary(), sequence, replayOf);
+        public Moved(
+                long id,
+                long newId,
+                Queue destination,
+                long sequence,
+                @Nullable String messageGroup,
+                @Nullable ReplayOrigin replayOf) {
+            this(id, newId, destination, destination.primary(), sequence, messageGroup, replayOf);
         }
     }
 }

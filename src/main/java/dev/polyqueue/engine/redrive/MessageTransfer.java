@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
-import dev.polyqueue.engine.message.archive.LatestReplayRepository;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
 import dev.polyqueue.engine.message.deadletter.move.DeadLetterMover;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.FifoKey;
@@ -45,7 +45,7 @@ public class MessageTransfer {
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
     private final DeadLetterMover deadLetters;
-    private final LatestReplayRepository replays;
+    private final ReplayRecordRepository replays;
     private final UniqueIdGenerator ids;
     private final MemoryBudget memory;
     private final DiskSpace disk;
@@ -56,7 +56,7 @@ public class MessageTransfer {
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
             DeadLetterMover deadLetters,
-            LatestReplayRepository replays,
+            ReplayRecordRepository replays,
             UniqueIdGenerator ids,
             MemoryBudget memory,
             DiskSpace disk) {
@@ -154,6 +154,7 @@ public class MessageTransfer {
                     ids.next(),
                     destinations.find(row.source()).orElseThrow(),
                     0,
+                    null,
                     PackedAttributes.replayOf(row.attributes()));
             moved.add(message);
             rows.add(
@@ -184,6 +185,7 @@ public class MessageTransfer {
                     newId,
                     destinations.find(row.source()).orElseThrow(),
                     Objects.requireNonNull(sequences.get(newId)),
+                    row.messageGroup(),
                     PackedAttributes.replayOf(row.attributes())));
         }
         return moved;

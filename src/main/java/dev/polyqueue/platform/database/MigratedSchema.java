@@ -17,7 +17,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 final class MigratedSchema implements InitialSchema {
 
     private static final String SCRIPTS = "classpath:db/migration/*.sql";
-    private static final Pattern CREATED = Pattern.compile("CREATE (?:TABLE|SEQUENCE) (\\w+)");
+    private static final Pattern CREATED = Pattern.compile("(?:CREATE TABLE|CREATE SEQUENCE|RENAME TO) (\\w+)");
 
     @Override
     public String source() {
@@ -32,7 +32,7 @@ final class MigratedSchema implements InitialSchema {
         return scripts.toString();
     }
 
-    /** Recognizes Polyqueue's tables and sequences by name. The schema may also hold other people's. */
+    /** Recognizes Polyqueue's tables and sequences by a current or former name. The schema may also hold other people's. */
     static Predicate<String> ownNames() {
         return CREATED.matcher(new MigratedSchema().source())
                 .results()

@@ -176,6 +176,16 @@ final class ArchivingQueue implements AutoCloseable {
         }
     }
 
+    /** Only for MNS, where a FIFO queue gets a message without a group as a normal queue's dead letter. */
+    void sendWithoutGroup(String body) {
+        client.declare("mns: {queues: [{name: shop, DlqPolicy: {DeadLetterTargetQueue: orders, MaxReceiveCount: 1}}]}");
+        key = "shop";
+        mnsQueue().put(body, _ -> {});
+        receive().getFirst().hide().accept(0);
+        assertThat(receive()).isEmpty();
+        key = "orders";
+    }
+
     List<Held> receive() {
         if (oci != null) {
             TestQueue queue = ociQueue();

@@ -50,7 +50,7 @@ class ReplayIT {
 
     @ParameterizedTest
     @EnumSource
-    void aMessageIsSkippedWhileItsLastReplayIsInTheQueue(Kind kind) {
+    void aMessageIsSkippedWhileItsReplayIsInTheQueue(Kind kind) {
         try (ArchivingQueue queue = new ArchivingQueue(kind)) {
             queue.send("a");
             queue.consume();
@@ -77,20 +77,62 @@ class ReplayIT {
             queue.send("a");
             queue.consume();
             queue.replay("");
-            queue.receive().getFirst().hide().accept(1);
-            queue.advance("2s");
-            assertThat(queue.receive()).isEmpty();
-            List<String> dead = await().until(
-                            () -> queue.client.listed("key", queue.deadLetters("/messages")), keys -> !keys.isEmpty());
-            queue.client.change(
-                    "POST",
-                    queue.deadLetters("/actions"),
-                    "{'action':'redrive','messages':['%s']}".formatted(dead.getFirst()));
+            redrive(queue, deadLetter(queue));
 
             assertThat(queue.replay("")).containsExactly(0, 1);
             assertThat(queue.consume()).containsExactly("a");
             assertThat(queue.replay("")).as("consumed").containsExactly(1, 0);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "OCI", "MNS"})
+    void aMessageIsSkippedWhileAReplayWaitsThatARedrivenOneHasOvertaken(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.replay("");
+            String earlier = deadLetter(queue);
+            assertThat(queue.replay("")).containsExactly(1, 0);
+            Held later = queue.receive().getFirst();
+            redrive(queue, earlier);
+            assertThat(queue.consume()).containsExactly("a");
+
+            assertThat(queue.replay("")).containsExactly(0, 1);
+            later.delete().run();
+            assertThat(queue.replay("")).containsExactly(1, 0);
+            assertThat(TestServer.shared().database().jdbc().queryForObject("""
+                    SELECT count(*) FROM replay_record
+                    WHERE queue_id = (SELECT id FROM queue WHERE account = ? AND name <> 'dead')""", Long.class, queue.client.account))
+                    .as("records that the next replay has to read")
+                    .isOne();
+        }
+    }
+
+    @Test
+    void aMessageIsSkippedWhileItsReplayWaitsInTheNewMessageGroupThatARedriveGaveIt() {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(Kind.MNS_FIFO)) {
+            queue.sendWithoutGroup("a");
+            await().until(queue::consume, List.of("a")::equals);
+            queue.replay("");
+            redrive(queue, deadLetter(queue));
+
+            assertThat(queue.replay("")).containsExactly(0, 1);
+        }
+    }
+
+    /** Lets the queue's only message fail, and returns its key as a dead letter. */
+    private static String deadLetter(ArchivingQueue queue) {
+        queue.receive().getFirst().hide().accept(1);
+        queue.advance("2s");
+        assertThat(queue.receive()).isEmpty();
+        return await().until(() -> queue.client.listed("key", queue.deadLetters("/messages")), keys -> !keys.isEmpty())
+                .getFirst();
+    }
+
+    private static void redrive(ArchivingQueue queue, String key) {
+        queue.client.change(
+                "POST", queue.deadLetters("/actions"), "{'action':'redrive','messages':['%s']}".formatted(key));
     }
 
     @Test

@@ -30,7 +30,9 @@ class MigrationChecksumsTest {
             Map.entry("V9__archive.sql", "41024001"),
             Map.entry("V10__idempotency_key.sql", "a276011a"),
             Map.entry("V11__selection.sql", "e910288f"),
-            Map.entry("V12__task_failure.sql", "6835997d"));
+            Map.entry("V12__task_failure.sql", "6835997d"),
+            Map.entry("V13__replay_record.sql", "c97a8808"),
+            Map.entry("V14__definition_updates.sql", "508357ed"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

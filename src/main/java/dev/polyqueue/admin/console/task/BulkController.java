@@ -63,7 +63,7 @@ class BulkController {
      * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
      *
      * <p>A replay sends archived messages to their own consumer group again, as new messages, in the order in which
-     * they were first sent. A message and its archived replays count as one. It is skipped while its last replay is
+     * they were first sent. A message and its archived replays count as one. It is skipped while a replay of it is
      * still in the queue. Messages that were removed in the console need {@code outcome=removed}.
      *
      * @param selection the {@code id} from {@code createSelection}, in place of filters

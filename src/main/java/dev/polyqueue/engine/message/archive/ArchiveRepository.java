@@ -105,7 +105,7 @@ public class ArchiveRepository {
             SET finished_at = least(finished_at, :now), sent_at = least(sent_at, :now),
                 first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
             WHERE ${inShard(queue_id)} AND archive_id = ANY (:archiveId::int4[]) AND finished_at > :now;
-            UPDATE latest_replay SET sent_at = :now
+            UPDATE replay_record SET sent_at = :now
             WHERE ${inShard(queue_id)} AND consumer_group_id = ANY (:archivedGroupId::int4[]) AND sent_at > :now;
             UPDATE archive_usage
             SET evicted_until = least(evicted_until, :now), dropped_from = least(dropped_from, :now),

@@ -157,7 +157,7 @@ class MessageMaintenanceRepository {
                     "fifo_deduplication",
                     "moved_delivery",
                     "dead_letter_address",
-                    "latest_replay",
+                    "replay_record",
                     "receive_attempt")
             .map("""
                     DELETE FROM %1$s WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
@@ -211,8 +211,8 @@ class MessageMaintenanceRepository {
             """);
 
     private static final String OLD_REPLAYS = MessageSql.expand("""
-            DELETE FROM latest_replay WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT ctid FROM latest_replay
+            DELETE FROM replay_record WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
+              SELECT ctid FROM replay_record
               WHERE ${inShard(queue_id)} AND recorded_at > :from AND recorded_at <= :until
               ORDER BY recorded_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """);

@@ -116,7 +116,7 @@ class HistoryTest {
         NewMessage original = NewMessage.standard(body, Attributes.NONE, 0);
         recorder.sent(queue, routed(queue, original), List.of(new SentMessage(7, 0, false, false, 1, 1)));
 
-        recorder.moved(queue, List.of(new Moved(7, 8, fifo, 8, null)));
+        recorder.moved(queue, List.of(new Moved(7, 8, fifo, 8, "group", null)));
         recorder.received(
                 new Receive(fifo, fifo.primary(), 1, 1, 0, () -> true, null),
                 List.of(new Delivery(message, receipt, 1)));

@@ -58,9 +58,9 @@ class MessageMaintenanceRepositoryIT {
 
     @Test
     void aReplaysRecordStaysUntilItIsOldAndIsNotLocked() {
-        jdbc.execute("INSERT INTO latest_replay SELECT 1, n, n, n, n, 1 FROM generate_series(1, 3) AS n");
+        jdbc.execute("INSERT INTO replay_record SELECT 1, n, n, n, n, 1 FROM generate_series(1, 3) AS n");
 
-        try (HeldLock other = HeldLock.on(DATABASE, "latest_replay WHERE origin_id = 1")) {
+        try (HeldLock other = HeldLock.on(DATABASE, "replay_record WHERE origin_id = 1")) {
             assertThat(repository.deleteReplayRecords(QUEUE, 2)).isOne();
         }
     }

@@ -270,6 +270,7 @@ public class DeadLetterMover implements DeadLetterSink {
                     added.id(),
                     added.queue(),
                     sequences.getOrDefault(added.id(), 0L),
+                    added.message().messageGroup(),
                     added.message().attributes().replayOf()));
         }
         return moved;
