@@ -32,7 +32,7 @@ final class MigratedSchema implements InitialSchema {
         return scripts.toString();
     }
 
-    /** Recognizes Polyqueue's tables and sequences by a current or former name. The schema may also hold other people's. */
+    /** Recognizes Polyqueue's tables and sequences by any name that they have had. The schema may hold others too. */
     static Predicate<String> ownNames() {
         return CREATED.matcher(new MigratedSchema().source())
                 .results()

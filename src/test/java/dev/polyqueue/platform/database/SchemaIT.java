@@ -265,7 +265,7 @@ class SchemaIT {
                 .migrate(flyway("db/migration", target)
                         .locations(
                                 "db/migration",
-                                NextMigration.location("1000", "ALTER TABLE queue DROP COLUMN tags"),
+                                NextMigration.location("1000", "ALTER TABLE queue DROP COLUMN delay_ms"),
                                 NextMigration.location("1001", "INSERT INTO schema_compatibility VALUES ('1001', '1')"))
                         .load());
 

@@ -25,7 +25,7 @@ public class ReplayRecordRepository {
             VALUES (:queueId, :consumerGroupId, unnest(:originId::int8[]), unnest(:replayKey::int8[]),
                     unnest(:messageGroup::text[]), :sentAt, :now)
             ON CONFLICT (consumer_group_id, origin_id, replay_key, queue_id) DO UPDATE
-            SET sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
+            SET message_group = EXCLUDED.message_group, sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
             """;
 
     /**
