@@ -91,6 +91,8 @@ class FairQueueCostIT {
     void noClaimReadsABacklogOfAMillion() {
         try (TestServer own = TestServer.start()) {
             server = own;
+            // Flushing the log for so many rows can hold up the other tests' commits for seconds
+            own.database().jdbc().execute("ALTER TABLE delivery SET UNLOGGED");
             behindABacklog(1_000_000, 100_000);
         }
     }
