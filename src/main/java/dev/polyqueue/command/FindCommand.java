@@ -2,10 +2,10 @@ package dev.polyqueue.command;
 
 import dev.polyqueue.command.FilterOptions.Filter;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +35,7 @@ final class FindCommand extends ServerCommand {
     QueueOptions queue = new QueueOptions();
 
     /** In the form of the API's search results. One more than the limit shows that the list is cut. */
-    private final List<JsonNode> results = new ArrayList<>();
+    private final Map<List<JsonNode>, JsonNode> results = new LinkedHashMap<>();
 
     FindCommand(Terminal terminal) {
         super(terminal);
@@ -50,7 +50,7 @@ final class FindCommand extends ServerCommand {
         try (ProgressLine progress = new ProgressLine(terminal)) {
             filter = name == null ? searchAll(console, progress) : search(console, queue.find(console, name), progress);
         }
-        List<JsonNode> shown = results.subList(0, Math.min(limit, results.size()));
+        List<JsonNode> shown = results.values().stream().limit(limit).toList();
         print(shown, () -> table(shown), "No messages match" + filter.period() + ".");
         if (results.size() > limit) {
             terminal.error("More messages match. Narrow the search, or raise --limit.");
@@ -65,7 +65,7 @@ final class FindCommand extends ServerCommand {
         Map<String, String> query = queue.query();
         query.putAll(filter.parameters());
         console.pages(ConsoleApi.path("/search", query), page -> {
-            page.body().path("results").forEach(results::add);
+            page.body().path("results").forEach(this::add);
             progress.show("Found " + results.size() + ", with "
                     + Words.count(page.body().path("remaining").asLong(), "queue") + " to go");
             return results.size() <= limit;
@@ -90,7 +90,7 @@ final class FindCommand extends ServerCommand {
             boolean isRead = console.pages(group.path("/messages", query), page -> {
                 page.body()
                         .path("messages")
-                        .forEach(message -> results.add(place.deepCopy().set("message", message)));
+                        .forEach(message -> add(place.deepCopy().set("message", message)));
                 progress.show("Found " + results.size() + " so far");
                 return results.size() <= limit;
             });
@@ -99,6 +99,14 @@ final class FindCommand extends ServerCommand {
             }
         }
         return true;
+    }
+
+    /** A message that is received or archived during the search can come twice. Its later state wins. */
+    private void add(JsonNode result) {
+        List<JsonNode> identity = Stream.of("/api", "/account", "/region", "/key", "/group", "/message/id")
+                .map(result::at)
+                .toList();
+        results.put(identity, result);
     }
 
     /** The fields of a result that say where its message is. */

@@ -16,6 +16,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -104,6 +106,36 @@ class CommandsIT {
             assertThat(command.apply("import %s " + file + " -y")).contains("Imported 1 of 1 message.");
             assertThat(queue.consume()).containsExactly("waiting");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"find", "find orders"})
+    void aMessageThatFinishesDuringASearchIsListedOnce(String line) throws IOException {
+        String[] fullPage = IntStream.range(0, 100).mapToObj(String::valueOf).toArray(String[]::new);
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS);
+                LossyProxy proxy = new LossyProxy(TestServer.shared().url(), request -> {
+                    if (request.contains("after=") || request.contains("state=archived")) {
+                        queue.consume();
+                    }
+                })) {
+            queue.send(fullPage);
+
+            JsonNode found = json(queue.client, line + " --limit 1000 --url " + proxy.url());
+
+            assertThat(found.findValuesAsString("body")).containsExactlyInAnyOrder(fullPage);
+            assertThat(found.findValuesAsString("state")).containsOnly("archived");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"find", "find orders --api OCI"})
+    void aSearchListsEachConsumerGroupsCopy(String line) throws IOException {
+        client.declare(NAMES);
+        run(0, "import orders --api OCI -y " + Files.writeString(folder.resolve("lines"), "{\"body\": \"bill\"}"));
+
+        assertThat(json(client, line).findValuesAsString("consumerGroup"))
+                .hasSize(3)
+                .contains("billing", "audit");
     }
 
     @Test

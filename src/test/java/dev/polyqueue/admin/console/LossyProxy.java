@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Passes on every request, but loses the first answer to each change. */
 final class LossyProxy implements AutoCloseable {
@@ -21,9 +22,16 @@ final class LossyProxy implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private final String target;
+    private final Consumer<String> beforeRequest;
 
     LossyProxy(String target) throws IOException {
+        this(target, _ -> {});
+    }
+
+    /** @param beforeRequest gets each request's path and query before it is passed on */
+    LossyProxy(String target, Consumer<String> beforeRequest) throws IOException {
         this.target = target;
+        this.beforeRequest = beforeRequest;
         server.createContext("/", this::forward);
         server.start();
     }
@@ -38,6 +46,7 @@ final class LossyProxy implements AutoCloseable {
 
     private void forward(HttpExchange exchange) throws IOException {
         try (exchange) {
+            beforeRequest.accept(exchange.getRequestURI().toString());
             HttpRequest.Builder request = Http.request(target + exchange.getRequestURI())
                     .method(
                             exchange.getRequestMethod(),
