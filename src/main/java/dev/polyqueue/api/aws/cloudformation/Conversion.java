@@ -107,6 +107,7 @@ record Conversion(Application application, Exports exports, Findings findings) {
         String files = application.templates().stream().map(Template::file).collect(Collectors.joining(", "));
         String skipped = application.resources().stream()
                 .filter(resource -> !loaded.contains(resource))
+                .filter(resource -> !resource.type().equals(Resource.PERMISSION)) // creates nothing, but is read
                 .collect(Collectors.groupingBy(Resource::type, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()

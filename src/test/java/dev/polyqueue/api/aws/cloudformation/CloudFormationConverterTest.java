@@ -539,6 +539,16 @@ class CloudFormationConverterTest {
     }
 
     @Test
+    void aPermissionIsNotReportedAsSkipped() {
+        String template = SUBSCRIBED + """
+                  P: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !Ref F}}
+                  R: {Type: AWS::IAM::Role}
+                """;
+
+        assertThat(load(template).summary()).contains("1 AWS::IAM::Role").doesNotContain("Permission");
+    }
+
+    @Test
     void aValueThatOnlyAPermissionNeedsCanBeSupplied() {
         String template =
                 SUBSCRIBED + "  P: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !ImportValue f}}";
