@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.StepContext;
 import dev.polyqueue.engine.task.TaskHandler;
+import dev.polyqueue.engine.task.TaskProgress;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +40,11 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
     @Override
     public List<String> findActiveIds() {
         return tasks.findRunningIds();
+    }
+
+    @Override
+    public List<TaskProgress> findRateLimited(String account) {
+        return tasks.findRateLimited(account);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.bulk.BulkTask.Status;
+import dev.polyqueue.engine.task.TaskProgress;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.QueryHint;
 import java.time.Instant;
@@ -27,6 +28,11 @@ interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
 
     @Query("select id from BulkTaskEntity where status = RUNNING order by createdAt, id")
     List<String> findRunningIds();
+
+    @Query("""
+            select new dev.polyqueue.engine.task.TaskProgress(id, done) from BulkTaskEntity
+            where status = RUNNING and perSecond is not null and queueKey.account = :account""")
+    List<TaskProgress> findRateLimited(String account);
 
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<BulkTaskEntity> findForUpdateByIdAndStatusIn(String id, Set<Status> states);

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.task.DestinationResolver;
 import dev.polyqueue.engine.task.StepContext;
 import dev.polyqueue.engine.task.TaskHandler;
+import dev.polyqueue.engine.task.TaskProgress;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,11 @@ class MoveTaskHandler implements TaskHandler<MoveTaskEntity> {
     @Override
     public List<String> findActiveIds() {
         return tasks.findActiveIds();
+    }
+
+    @Override
+    public List<TaskProgress> findRateLimited(String account) {
+        return tasks.findRateLimited(account);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.redrive;
 
 import dev.polyqueue.engine.redrive.MoveTask.Status;
+import dev.polyqueue.engine.task.TaskProgress;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.QueryHint;
 import java.util.List;
@@ -22,6 +23,11 @@ interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
     /** Names the states literally, because Hibernate would translate a query with a list parameter at every poll. */
     @Query("select id from MoveTaskEntity where status in (RUNNING, CANCELLING) order by startedAt, id")
     List<String> findActiveIds();
+
+    @Query("""
+            select new dev.polyqueue.engine.task.TaskProgress(id, moved) from MoveTaskEntity
+            where status = RUNNING and perSecond is not null and source.account = :account""")
+    List<TaskProgress> findRateLimited(String account);
 
     boolean existsByQueueIdAndStatusIn(long queueId, Set<Status> states);
 

@@ -13,6 +13,9 @@ public interface TaskHandler<T extends Task> {
     /** The IDs of the tasks that need a step, the oldest first. They must be unique among all kinds of tasks. */
     List<String> findActiveIds();
 
+    /** An account's running tasks that have a rate, including those that a step has locked. */
+    List<TaskProgress> findRateLimited(String account);
+
     /** Locks a task. Returns empty if another server holds the lock, or if the task is no longer active. */
     Optional<T> tryLock(String id);
 

@@ -1,18 +1,18 @@
 package dev.polyqueue.engine.task;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits tasks to their rates. A task does not catch up after a time in which it could not run, such as a restart
  * of the server, because its rate protects the consumers.
  *
- * <p>A token bucket would not work here. With only one clock, it cannot tell an outage from a test that advances the
- * account's clock, after which a task must catch up.
+ * <p>It does catch up after a test advances the account's clock. The clock alone cannot tell the two apart, so an
+ * advance is {@linkplain #beforeAdvance announced}.
  */
 final class TaskRateLimiter {
 
@@ -20,50 +20,68 @@ final class TaskRateLimiter {
     private static final long SECOND = 1_000;
 
     /**
-     * The state of one task.
+     * The state of one task, with times by the account's clock.
      *
-     * @param since when the task started by the account's clock, moved forward by each pause and back with the clock
-     * @param moved its message count at the start
-     * @param lastAt the time of its latest step by the account's clock
-     * @param lastNanos the same time by {@link System#nanoTime}
+     * @param since when this server first saw the task, moved forward by each pause and back with the clock
+     * @param moved its message count at that time
+     * @param lastAt the latest reading of the clock
+     * @param advancedTo the end of the latest advance. Time before it is never a pause
      */
-    private record Run(long since, long moved, long lastAt, long lastNanos) {}
+    private record Run(long since, long moved, long lastAt, long advancedTo) {
 
-    private final LongSupplier nanoTime;
+        Run at(long now) {
+            if (now < lastAt) {
+                long setBack = lastAt - now;
+                return new Run(since - setBack, moved, now, advancedTo - setBack);
+            }
+            long gap = now - Math.max(lastAt, advancedTo);
+            return new Run(gap > MAX_PAUSE_MILLIS ? since + gap : since, moved, now, advancedTo);
+        }
+    }
+
+    private final ToLongFunction<String> clocks;
     private final Map<String, Run> runs = new HashMap<>();
 
-    /** @param nanoTime like {@link System#nanoTime} */
-    TaskRateLimiter(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
+    /** @param clocks returns an account's time, in epoch milliseconds */
+    TaskRateLimiter(ToLongFunction<String> clocks) {
+        this.clocks = clocks;
     }
 
     /**
      * Returns the number of messages that a task may process now.
      *
-     * @param moved the number of messages that it has changed so far
      * @param perSecond the rate of the task, or null for no limit
-     * @param now the time of the account, in epoch milliseconds
      */
-    synchronized long allowance(String taskId, long moved, @Nullable Integer perSecond, long now) {
+    synchronized long allowance(String account, TaskProgress task, @Nullable Integer perSecond) {
         if (perSecond == null) {
             return Long.MAX_VALUE;
         }
-        long nanos = nanoTime.getAsLong();
-        Run last = runs.getOrDefault(taskId, new Run(now, moved, now, nanos));
-        // A pause is time that has passed on both clocks: a test may have frozen or advanced the account's.
-        long pause = Math.min(now - last.lastAt, TimeUnit.NANOSECONDS.toMillis(nanos - last.lastNanos));
-        boolean setBack = now < last.lastAt;
-        Run run =
-                new Run(pause > MAX_PAUSE_MILLIS || setBack ? last.since + pause : last.since, last.moved, now, nanos);
-        runs.put(taskId, run);
+        Run run = current(account, task);
+        runs.put(task.id(), run);
         long first = run.moved == 0 ? 1 : 0;
-        return Math.max(0, (now - run.since) * perSecond / SECOND + first - (moved - run.moved));
+        long due = (run.lastAt - run.since) * perSecond / SECOND + first;
+        return Math.max(0, due - (task.changedMessages() - run.moved));
     }
 
-    /** Forgets all tasks except the given ones. */
-    synchronized void keep(Set<String> taskIds) {
-        if (!runs.isEmpty()) {
-            runs.keySet().retainAll(taskIds);
-        }
+    /** Counts the time from now until the given time as running time, even if the task has had no step yet. */
+    synchronized void beforeAdvance(String account, TaskProgress task, long until) {
+        Run run = current(account, task);
+        runs.put(task.id(), new Run(run.since, run.moved, run.lastAt, until));
+    }
+
+    /** Reads the clock under the lock, because a reading that was overtaken would look like a clock that was set back. */
+    private Run current(String account, TaskProgress task) {
+        long now = clocks.applyAsLong(account);
+        return runs.getOrDefault(task.id(), new Run(now, task.changedMessages(), now, now))
+                .at(now);
+    }
+
+    /** A copy of the known tasks' IDs. */
+    synchronized Set<String> taskIds() {
+        return new HashSet<>(runs.keySet());
+    }
+
+    synchronized void forget(Set<String> taskIds) {
+        runs.keySet().removeAll(taskIds);
     }
 }

@@ -44,7 +44,7 @@ public class TaskRunner {
     private final ClockRegistry clocks;
     private final ErrorHandler failures;
     private final ApplicationEventPublisher events;
-    private final TaskRateLimiter rates = new TaskRateLimiter(System::nanoTime);
+    private final TaskRateLimiter rates;
 
     /** The {@link System#nanoTime} until which each failed task is skipped. */
     private final Map<String, Long> retryAt = new ConcurrentHashMap<>();
@@ -65,6 +65,7 @@ public class TaskRunner {
         this.clocks = clocks;
         this.failures = failures;
         this.events = events;
+        this.rates = new TaskRateLimiter(clocks::now);
     }
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
@@ -74,9 +75,12 @@ public class TaskRunner {
 
     /** Gives every active task one step, and returns how many tasks have made progress. */
     public int runRound() {
+        // Read first: an advance may add a task that started too late for the query
+        Set<String> ended = rates.taskIds();
         List<ActiveTask> active = transactions.call(this::findActive);
         Set<String> ids = active.stream().map(ActiveTask::id).collect(Collectors.toSet());
-        rates.keep(ids);
+        ended.removeAll(ids);
+        rates.forget(ended);
         retryAt.keySet().retainAll(ids);
         int progressed = 0;
         for (ActiveTask task : active) {
@@ -120,10 +124,24 @@ public class TaskRunner {
         if (receivers.isPaused(task.account())) {
             return false;
         }
-        long allowance = rates.allowance(id, task.changedMessages(), task.perSecond(), now);
+        long allowance =
+                rates.allowance(task.account(), new TaskProgress(id, task.changedMessages()), task.perSecond());
         boolean progressed = handler.step(task, allowance, now, context);
         announceIfEnded(task);
         return progressed;
+    }
+
+    /**
+     * Lets an account's running tasks catch up with an advance of its clock, in the following rounds.
+     *
+     * @param until the time to which the clock is about to move, in epoch milliseconds
+     */
+    public void beforeAdvance(String account, long until) {
+        transactions
+                .call(() -> handlers.stream()
+                        .flatMap(handler -> handler.findRateLimited(account).stream())
+                        .toList())
+                .forEach(task -> rates.beforeAdvance(account, task, until));
     }
 
     /** Publishes a task's end after the commit. The current transaction must have locked it while it was running. */

@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.topic.Dispatcher;
@@ -29,6 +30,7 @@ public final class AccountTime {
     private final Dispatcher pushes;
     private final ReceiverRegistry receivers;
     private final ServerConsumers consumers;
+    private final TaskRunner tasks;
     private final Duration maxWait;
     private final ExecutorService executor;
 
@@ -45,6 +47,7 @@ public final class AccountTime {
             Dispatcher pushes,
             ReceiverRegistry receivers,
             ServerConsumers consumers,
+            TaskRunner tasks,
             Duration maxWait,
             ExecutorService executor) {
         this.clocks = clocks;
@@ -55,6 +58,7 @@ public final class AccountTime {
         this.pushes = pushes;
         this.receivers = receivers;
         this.consumers = consumers;
+        this.tasks = tasks;
         this.maxWait = maxWait;
         this.executor = executor;
     }
@@ -63,6 +67,7 @@ public final class AccountTime {
      * Moves an account's clock forward. Returns when everything that was due by the new time has happened: pushes were
      * attempted at their due times, MNS dead letters were moved, expired messages were removed, and waiting receivers
      * got the messages that became visible. It waits for running function invocations, and for those that it causes.
+     * Tasks with a rate catch up in the background.
      */
     public Due advance(String account, Duration by) {
         return clocks.exclusively(account, () -> {
@@ -71,6 +76,7 @@ public final class AccountTime {
             long until = now + by.toMillis();
             Due due = query(() -> accounts.due(account, now, until));
             update(() -> savedClocks.save(account, until)); // first, so that no stored time is ahead of the saved clock
+            update(() -> tasks.beforeAdvance(account, until));
             Futures.await(consumers.prepareJump(account, until, maxWait));
             Futures.await(pushes.fastForward(account, until, maxWait, executor));
             clocks.skipTo(account, until);

@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
@@ -84,6 +85,7 @@ class TriggerClockIT extends TriggerFixture {
                 server.bean(Dispatcher.class),
                 server.bean(ReceiverRegistry.class),
                 server.bean(ServerConsumers.class),
+                server.bean(TaskRunner.class),
                 Duration.ofMillis(500),
                 ForkJoinPool.commonPool());
     }

@@ -11,7 +11,7 @@ class TaskRateLimiterTest {
     private static final int PER_SECOND = 10;
 
     private long now = 1_000_000;
-    private final TaskRateLimiter rate = new TaskRateLimiter(() -> TimeUnit.MILLISECONDS.toNanos(now));
+    private final TaskRateLimiter rate = new TaskRateLimiter(account -> now);
 
     @Test
     void aTaskMovesItsFirstMessageAtOnceAndTheOthersAtItsRate() {
@@ -41,22 +41,69 @@ class TaskRateLimiterTest {
     }
 
     @Test
-    void aSlowServerDoesNotLoseTheTimeByWhichAFrozenClockWasAdvanced() {
-        long frozenAt = now;
-        rate.allowance("task", 0, PER_SECOND, frozenAt);
-        now += TimeUnit.MINUTES.toMillis(1);
-        assertThat(rate.allowance("task", 1, PER_SECOND, frozenAt + 1_000)).isEqualTo(PER_SECOND);
+    void anAdvanceCountsBeforeTheFirstStep() {
+        advance(0, 60_000);
+        assertThat(allowed(0)).isEqualTo(601);
+    }
+
+    @Test
+    void anAdvanceCountsBeforeTheFirstStepAfterARestart() {
+        advance(5, 60_000);
+        assertThat(allowed(5)).isEqualTo(600);
+    }
+
+    @Test
+    void advancesBetweenTwoStepsAddUp() {
+        allowed(0);
+        advance(1, 10_000);
+        advance(1, 20_000);
+        assertThat(allowed(1)).isEqualTo(300);
+    }
+
+    @Test
+    void stepsDuringAnAdvanceFollowTheClock() {
+        rate.beforeAdvance("account", new TaskProgress("task", 5), now + 60_000);
+        now += 10_000;
+        assertThat(allowed(5)).isEqualTo(100);
+        now += 50_000;
+        assertThat(allowed(105)).isEqualTo(500);
+    }
+
+    @Test
+    void pausesBeforeAndAfterAnAdvanceDoNotCount() {
+        allowed(0);
+        now += 60_000;
+        advance(1, 10_000);
+        now += 60_000;
+        assertThat(allowed(1)).isEqualTo(100);
+    }
+
+    @Test
+    void aPauseDoesNotCountAfterAnAdvancedClockWasSetBack() {
+        advance(5, 60_000);
+        assertThat(allowed(605)).isZero();
+        now -= 60_000;
+        assertThat(allowed(605)).isZero();
+        now += 30_000;
+        assertThat(allowed(605)).isZero();
+        now += 100;
+        assertThat(allowed(605)).isEqualTo(1);
     }
 
     @Test
     void tasksThatHaveEndedAreForgotten() {
         allowed(0);
-        rate.keep(Set.of());
+        rate.forget(Set.of("task"));
         now += 1_000;
         assertThat(allowed(5)).isZero();
     }
 
+    private void advance(long moved, long millis) {
+        rate.beforeAdvance("account", new TaskProgress("task", moved), now + millis);
+        now += millis;
+    }
+
     private long allowed(long moved) {
-        return rate.allowance("task", moved, PER_SECOND, now);
+        return rate.allowance("account", new TaskProgress("task", moved), PER_SECOND);
     }
 }

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.support.TransactionOperations;
@@ -21,23 +23,33 @@ import org.springframework.transaction.support.TransactionOperations;
 class TaskRunnerTest {
 
     private final List<Throwable> reported = new ArrayList<>();
+    private final ClockRegistry clocks = mock(ClockRegistry.class);
 
-    /** A kind of task with one task, which is always active. */
+    /** A kind of task with one task, which is active unless a test says otherwise. */
     private static final class OneTask implements TaskHandler<OneTask>, Task {
 
         private final String id;
         private final @Nullable RuntimeException failure;
         private boolean lockedByAnotherServer;
         private int steps;
+        private @Nullable Integer perSecond;
+        private long allowance;
+        private Supplier<List<String>> activeIds;
 
         OneTask(String id, @Nullable RuntimeException failure) {
             this.id = id;
             this.failure = failure;
+            this.activeIds = () -> List.of(id);
         }
 
         @Override
         public List<String> findActiveIds() {
-            return List.of(id);
+            return activeIds.get();
+        }
+
+        @Override
+        public List<TaskProgress> findRateLimited(String account) {
+            return List.of(new TaskProgress(id, steps));
         }
 
         @Override
@@ -48,6 +60,7 @@ class TaskRunnerTest {
         @Override
         public boolean step(OneTask task, long allowance, long now, StepContext context) {
             steps++;
+            this.allowance = allowance;
             if (failure != null) {
                 throw failure;
             }
@@ -61,7 +74,7 @@ class TaskRunnerTest {
 
         @Override
         public @Nullable Integer perSecond() {
-            return null;
+            return perSecond;
         }
 
         @Override
@@ -108,6 +121,24 @@ class TaskRunnerTest {
         assertThat(task.steps).isZero();
     }
 
+    @Test
+    void anAdvanceCountsForATaskThatStartsDuringARound() {
+        OneTask task = new OneTask("late", null);
+        task.perSecond = 1;
+        TaskRunner runner = runner(task);
+        task.activeIds = () -> {
+            runner.beforeAdvance("account", 60_000);
+            when(clocks.now("account")).thenReturn(60_000L);
+            return List.of();
+        };
+        runner.runRound();
+
+        task.activeIds = () -> List.of("late");
+        runner.runRound();
+
+        assertThat(task.allowance).isEqualTo(61);
+    }
+
     private TaskRunner runner(TaskHandler<?>... handlers) {
         Duration timeout = Duration.ofMinutes(1);
         TransactionRunner transactions = new TransactionRunner(
@@ -117,7 +148,7 @@ class TaskRunnerTest {
                 transactions,
                 mock(QueueCache.class),
                 mock(ReceiverRegistry.class),
-                mock(ClockRegistry.class),
+                clocks,
                 reported::add,
                 event -> {});
     }

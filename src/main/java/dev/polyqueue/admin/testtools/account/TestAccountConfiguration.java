@@ -7,6 +7,7 @@ import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
@@ -58,6 +59,7 @@ class TestAccountConfiguration {
             Dispatcher pushes,
             ReceiverRegistry receivers,
             ServerConsumers consumers,
+            TaskRunner tasks,
             ExecutorService accountExecutor) {
         return new AccountTime(
                 clocks,
@@ -68,6 +70,7 @@ class TestAccountConfiguration {
                 pushes,
                 receivers,
                 consumers,
+                tasks,
                 MAX_WAIT_FOR_ENDPOINTS,
                 accountExecutor);
     }
