@@ -19,6 +19,7 @@ import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskService;
+import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
@@ -215,6 +216,7 @@ class MoveTaskIT {
             MoveTask task = tasks.start(source, target, 1, 4, "a test").orElseThrow();
             await().until(() -> engine.counts(target).visible() == 1);
             assertThat(bodies(get(engine.receiving(source, 1, 2_000, 0)))).containsExactly("b");
+            server.bean(TaskRunner.class).beforeAdvance(source.account(), engine.clock.now() + 3_000);
             engine.clock.advance(Duration.ofSeconds(1));
             await().until(() -> engine.counts(target).visible() == 2);
             engine.clock.advance(Duration.ofSeconds(2));

@@ -19,6 +19,9 @@ final class TaskRateLimiter {
     private static final long MAX_PAUSE_MILLIS = 2_000;
     private static final long SECOND = 1_000;
 
+    /** How many messages a task may process at a time of its account. A step must use that time, and no other. */
+    record Allowance(long messages, long now) {}
+
     /**
      * The state of one task, with times by the account's clock.
      *
@@ -47,20 +50,16 @@ final class TaskRateLimiter {
         this.clocks = clocks;
     }
 
-    /**
-     * Returns the number of messages that a task may process now.
-     *
-     * @param perSecond the rate of the task, or null for no limit
-     */
-    synchronized long allowance(String account, TaskProgress task, @Nullable Integer perSecond) {
+    /** @param perSecond the rate of the task, or null for no limit */
+    synchronized Allowance allowance(String account, TaskProgress task, @Nullable Integer perSecond) {
         if (perSecond == null) {
-            return Long.MAX_VALUE;
+            return new Allowance(Long.MAX_VALUE, clocks.applyAsLong(account));
         }
         Run run = current(account, task);
         runs.put(task.id(), run);
         long first = run.moved == 0 ? 1 : 0;
         long due = (run.lastAt - run.since) * perSecond / SECOND + first;
-        return Math.max(0, due - (task.changedMessages() - run.moved));
+        return new Allowance(Math.max(0, due - (task.changedMessages() - run.moved)), run.lastAt);
     }
 
     /** Counts the time from now until the given time as running time, even if the task has had no step yet. */
@@ -69,7 +68,7 @@ final class TaskRateLimiter {
         runs.put(task.id(), new Run(run.since, run.moved, run.lastAt, until));
     }
 
-    /** Reads the clock under the lock, because a reading that was overtaken would look like a clock that was set back. */
+    /** Reads the clock under the lock, because an outdated reading would look like a clock that was set back. */
     private Run current(String account, TaskProgress task) {
         long now = clocks.applyAsLong(account);
         return runs.getOrDefault(task.id(), new Run(now, task.changedMessages(), now, now))

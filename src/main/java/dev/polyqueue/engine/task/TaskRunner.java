@@ -4,6 +4,7 @@ import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.task.TaskRateLimiter.Allowance;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -41,7 +42,6 @@ public class TaskRunner {
     private final TransactionRunner transactions;
     private final QueueCache queues;
     private final ReceiverRegistry receivers;
-    private final ClockRegistry clocks;
     private final ErrorHandler failures;
     private final ApplicationEventPublisher events;
     private final TaskRateLimiter rates;
@@ -62,7 +62,6 @@ public class TaskRunner {
         this.transactions = transactions;
         this.queues = queues;
         this.receivers = receivers;
-        this.clocks = clocks;
         this.failures = failures;
         this.events = events;
         this.rates = new TaskRateLimiter(clocks::now);
@@ -119,14 +118,13 @@ public class TaskRunner {
         if (task == null) {
             return false;
         }
-        long now = clocks.now(task.account());
+        Allowance allowance =
+                rates.allowance(task.account(), new TaskProgress(id, task.changedMessages()), task.perSecond());
         // The clock may have been set back while the stored times have not. A reset that begins later waits for the row
         if (receivers.isPaused(task.account())) {
             return false;
         }
-        long allowance =
-                rates.allowance(task.account(), new TaskProgress(id, task.changedMessages()), task.perSecond());
-        boolean progressed = handler.step(task, allowance, now, context);
+        boolean progressed = handler.step(task, allowance.messages(), allowance.now(), context);
         announceIfEnded(task);
         return progressed;
     }

@@ -104,6 +104,7 @@ class TaskRateLimiterTest {
     }
 
     private long allowed(long moved) {
-        return rate.allowance("account", new TaskProgress("task", moved), PER_SECOND);
+        return rate.allowance("account", new TaskProgress("task", moved), PER_SECOND)
+                .messages();
     }
 }

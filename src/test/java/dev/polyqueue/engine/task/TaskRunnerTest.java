@@ -34,6 +34,7 @@ class TaskRunnerTest {
         private int steps;
         private @Nullable Integer perSecond;
         private long allowance;
+        private long now;
         private Supplier<List<String>> activeIds;
 
         OneTask(String id, @Nullable RuntimeException failure) {
@@ -61,6 +62,7 @@ class TaskRunnerTest {
         public boolean step(OneTask task, long allowance, long now, StepContext context) {
             steps++;
             this.allowance = allowance;
+            this.now = now;
             if (failure != null) {
                 throw failure;
             }
@@ -137,6 +139,19 @@ class TaskRunnerTest {
         runner.runRound();
 
         assertThat(task.allowance).isEqualTo(61);
+    }
+
+    @Test
+    void aStepRunsAtTheTimeThatItsAllowanceIsFor() {
+        OneTask task = new OneTask("paced", null);
+        task.perSecond = 1;
+        TaskRunner runner = runner(task);
+        when(clocks.now("account")).thenReturn(0L, 1_000L, 2_000L);
+        runner.beforeAdvance("account", 2_000);
+
+        runner.runRound();
+
+        assertThat(List.of(task.now, task.allowance)).containsExactly(1_000L, 2L);
     }
 
     private TaskRunner runner(TaskHandler<?>... handlers) {
