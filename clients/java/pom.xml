@@ -153,7 +153,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Adds NullAway. Error Prone's other checks run in the server's build, which compiles this code too -->
+    <!-- Adds NullAway and the checks for Java 25's idioms. Error Prone's other checks run in the server's build, which compiles this code too -->
     <profile>
       <id>ci</id>
       <properties>
@@ -170,7 +170,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.polyqueue -XepExcludedPaths:.*/dev/polyqueue/(${nullaway.exempt})\.java</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:UnnamedVariable:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:IfChainToSwitch:ERROR -XepOpt:UnnamedVariable:OnlyRenameVariablesNamedUnused=false -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.polyqueue -XepExcludedPaths:.*/dev/polyqueue/(${nullaway.exempt})\.java</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -295,7 +295,7 @@ class ArchitectureTest {
                     "launcher",
                     "cache")))
             .should()
-            .accessTargetWhere(method(Thread.class, "<init>")
+            .accessTargetWhere(method(Thread.class, "<init>|ofPlatform|ofVirtual|startVirtualThread")
                     .or(method(Timer.class, "<init>"))
                     .or(method(Executor.class, "<init>"))
                     .or(method(Executors.class, "new.*"))

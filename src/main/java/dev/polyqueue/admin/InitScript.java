@@ -114,7 +114,7 @@ final class InitScript {
             }
         } catch (IOException e) {
             fail("could not be started: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             cancel();
             fail("was interrupted");
             Thread.currentThread().interrupt();

@@ -58,15 +58,12 @@ class InvalidRequestAdvice {
     }
 
     private static Problem problem(EngineException failure) {
-        if (failure instanceof OverloadedException) {
-            return Problem.of(429, "TooManyRequests", "The server is busy. Try again");
-        }
-        if (failure instanceof DefinitionLimitException) {
-            return Problem.of(400, "LimitExceeded", String.valueOf(failure.getMessage()));
-        }
-        return failure instanceof QueueNotFoundException
-                ? Problem.of(404, "NotFound", "The queue was just deleted")
-                : Problem.of(503, "Unavailable", Outage.explain(failure));
+        return switch (failure) {
+            case OverloadedException _ -> Problem.of(429, "TooManyRequests", "The server is busy. Try again");
+            case DefinitionLimitException _ -> Problem.of(400, "LimitExceeded", String.valueOf(failure.getMessage()));
+            case QueueNotFoundException _ -> Problem.of(404, "NotFound", "The queue was just deleted");
+            default -> Problem.of(503, "Unavailable", Outage.explain(failure));
+        };
     }
 
     @ExceptionHandler

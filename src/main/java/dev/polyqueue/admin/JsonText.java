@@ -48,7 +48,7 @@ final class JsonText {
             }
             JsonText value = copy(parser);
             return parser.nextToken() == null ? Optional.of(value) : Optional.empty();
-        } catch (JacksonException | NumberFormatException notJson) {
+        } catch (JacksonException | NumberFormatException _) {
             return Optional.empty();
         }
     }

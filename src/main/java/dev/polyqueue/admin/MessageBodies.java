@@ -135,7 +135,7 @@ public final class MessageBodies {
             parse(layer.value)
                     .flatMap(root -> at(layer.with(root), path)
                             .or(() -> celeryKeywordArguments(root).flatMap(named -> at(layer.with(named), path))))
-                    .ifPresent(found -> values.add(0, found));
+                    .ifPresent(found -> values.addFirst(found));
         }
         return values;
     }
@@ -228,7 +228,7 @@ public final class MessageBodies {
                 }
             }
             return null;
-        } catch (XMLStreamException notXml) {
+        } catch (XMLStreamException _) {
             return null;
         }
     }
@@ -246,7 +246,7 @@ public final class MessageBodies {
             return decoded.chars().anyMatch(c -> Character.isISOControl(c) && c != '\t' && c != '\n' && c != '\r')
                     ? null
                     : decoded;
-        } catch (IllegalArgumentException | CharacterCodingException notEncodedText) {
+        } catch (IllegalArgumentException | CharacterCodingException _) {
             return null;
         }
     }

@@ -82,7 +82,7 @@ final class Preparation {
                 builder(command, cache).redirectOutput(Redirect.appendTo(log)).start();
         if (untilExit) {
             // If this process is killed, the operating system closes the pipe instead
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> abort(process)));
+            Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> abort(process)));
         }
         return process;
     }
@@ -109,16 +109,14 @@ final class Preparation {
         System.out.println(Instant.now() + " Preparing " + args[0]);
         Preparation preparation = new Preparation(
                 Path.of(args[0]), UserCache.open(Path.of(args[1])).orElseThrow());
-        Runtime.getRuntime().addShutdownHook(new Thread(preparation::cleanUp));
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(preparation::cleanUp));
         CompletableFuture.delayedExecutor(MAX_DURATION.toSeconds(), TimeUnit.SECONDS, Runnable::run)
                 .execute(() -> {
                     System.out.println("Giving up after " + MAX_DURATION.toMinutes() + " minutes");
                     System.exit(1);
                 });
         if (List.of(args).contains(UNTIL_END_OF_INPUT)) {
-            Thread watcher = new Thread(Preparation::exitAtEndOfInput, "standard-input");
-            watcher.setDaemon(true);
-            watcher.start();
+            Thread.ofPlatform().name("standard-input").daemon().start(Preparation::exitAtEndOfInput);
         }
         preparation.run();
         System.exit(0);

@@ -31,7 +31,7 @@ public final class Processes {
                             .filter(program -> isIn(program, directory) || isIn(program, real))
                             .isPresent())
                     .toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of(); // the directory is gone
         }
     }
@@ -39,7 +39,7 @@ public final class Processes {
     private static boolean isIn(String program, Path directory) {
         try {
             return Path.of(program).startsWith(directory);
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return false; // an unrelated program whose name is in another encoding
         }
     }

@@ -51,9 +51,11 @@ final class Training {
     static void run(Process server, Consumer<String> log) throws IOException {
         BufferedReader output = server.inputReader();
         // Read in the background, or a full pipe would block the server in the middle of a request
-        Thread rest = new Thread(() -> output.lines().forEach(log), "server-output");
+        Thread rest = Thread.ofPlatform()
+                .name("server-output")
+                .unstarted(() -> output.lines().forEach(log));
         // Closing its input ends the server, whose JVM then writes the archive
-        try (OutputStream input = server.getOutputStream()) {
+        try (OutputStream _ = server.getOutputStream()) {
             String url = awaitUrl(output, log);
             rest.start();
             for (int round = 0; round < ROUNDS; round++) {
@@ -72,7 +74,7 @@ final class Training {
     private static void awaitLastLines(Thread reader) {
         try {
             reader.join(LAST_LINES_MILLIS);
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

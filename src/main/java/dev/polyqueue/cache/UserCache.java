@@ -263,7 +263,7 @@ public final class UserCache {
         long position = Integer.toUnsignedLong(name.hashCode()) * Purpose.values().length;
         try {
             return locks.tryLock(purpose == Purpose.USE ? position : position + 1, 1, shared);
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return null; // taken by this JVM
         }
     }

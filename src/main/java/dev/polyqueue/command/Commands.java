@@ -71,8 +71,8 @@ public final class Commands {
         int status = line.setExpandAtFiles(false) // a file's name may begin with @
                 .setOut(terminal.out())
                 .setErr(terminal.err())
-                .setParameterExceptionHandler((mistake, all) -> refuse(mistake, terminal))
-                .setExecutionExceptionHandler((failure, command, parsed) -> {
+                .setParameterExceptionHandler((mistake, _) -> refuse(mistake, terminal))
+                .setExecutionExceptionHandler((failure, _, _) -> {
                     if (!(failure instanceof CommandException)) {
                         throw failure;
                     }

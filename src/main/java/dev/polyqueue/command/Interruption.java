@@ -21,7 +21,7 @@ final class Interruption {
 
     static Interruption ofProcess(PrintWriter err) {
         Interruption interruption = new Interruption();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
             interruption.report(err);
             interruption.cleanUp();
         }));

@@ -198,7 +198,7 @@ record ServerClient(URI url, @Nullable String authorization) {
     private static <T> Optional<T> read(InputStream body, Class<T> type) throws IOException {
         try (body) {
             return Optional.ofNullable(JsonMapper.shared().readValue(body.readNBytes(MAX_RESPONSE_BYTES), type));
-        } catch (JacksonException otherText) {
+        } catch (JacksonException _) {
             return Optional.empty();
         }
     }

@@ -22,7 +22,7 @@ final class StandardError {
             return (int) linker.downcallHandle(linker.defaultLookup().findOrThrow("isatty"), signature)
                             .invokeExact(DESCRIPTOR)
                     == 1;
-        } catch (Throwable unavailable) { // as on Windows
+        } catch (Throwable _) { // as on Windows
             return System.console() != null;
         }
     }

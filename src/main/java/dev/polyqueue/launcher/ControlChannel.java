@@ -111,7 +111,7 @@ final class ControlChannel implements Closeable {
     public void close() {
         try {
             socket.close();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // the connection is unusable either way
         }
     }

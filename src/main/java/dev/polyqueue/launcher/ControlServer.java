@@ -146,8 +146,6 @@ public final class ControlServer {
     }
 
     private static void startThread(Runnable task) {
-        Thread thread = new Thread(task, "control");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("control").daemon().start(task);
     }
 }

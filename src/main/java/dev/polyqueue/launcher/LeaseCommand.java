@@ -56,9 +56,8 @@ final class LeaseCommand {
      * @throws IOException if no server can be started, or if an ephemeral one exits
      */
     void holdUntilInputEnds() throws IOException {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp, "cleanup"));
-        Thread watcher = new Thread(LeaseCommand::exitAtEndOfInput, "standard-input");
-        watcher.start();
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("cleanup").unstarted(this::cleanUp));
+        Thread watcher = Thread.ofPlatform().name("standard-input").start(LeaseCommand::exitAtEndOfInput);
         Optional<UserCache> cache = variables.allowKeeping() ? UserCache.open() : Optional.empty();
         if (cache.isPresent()) {
             try {
@@ -84,7 +83,7 @@ final class LeaseCommand {
             return;
         }
         Slot slot = choice.get().slot();
-        try (ControlChannel lease = lease(choice.get(), identity)) {
+        try (ControlChannel _ = lease(choice.get(), identity)) {
             cachedJar.prepareInBackground();
             watcher.join();
         } catch (InterruptedException e) {
@@ -245,7 +244,7 @@ final class LeaseCommand {
     private static void exitAtEndOfInput() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // a read error counts as the end of input
         }
         System.exit(0);

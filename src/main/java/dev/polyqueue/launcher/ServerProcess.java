@@ -77,7 +77,7 @@ record ServerProcess(long pid, long startTime, Path directory) {
         try {
             FileTrees.delete(directory);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Files.notExists(directory, LinkOption.NOFOLLOW_LINKS);
         }
     }

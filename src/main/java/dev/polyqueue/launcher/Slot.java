@@ -86,7 +86,7 @@ final class Slot {
         for (String type : List.of("net", "pid", "mnt")) {
             try {
                 names.append(Files.readSymbolicLink(Path.of("/proc/self/ns", type)));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 names.append('-'); // not Linux
             }
         }
@@ -103,7 +103,7 @@ final class Slot {
                             || Files.getOwner(data, NOFOLLOW_LINKS).equals(Files.getOwner(directory)));
             ServerProcess process = new ServerProcess(Long.parseLong(lines.get(1)), Long.parseLong(lines.get(2)), data);
             return isOurs ? Optional.of(new Description(lines.get(0), process, lines.get(4))) : Optional.empty();
-        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException _) {
             return Optional.empty(); // missing or damaged
         }
     }
@@ -129,7 +129,7 @@ final class Slot {
         try {
             ControlChannel.connect(socket()).close();
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -150,7 +150,7 @@ final class Slot {
         try (ControlChannel channel = ControlChannel.connect(socket())) {
             channel.send(List.of(ControlChannel.STATUS));
             return Optional.of(Status.of(channel.receive(STATUS_TIMEOUT)));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.commons.lang3.StringUtils;
@@ -26,7 +26,7 @@ public class AccountWarningLog implements ServerState {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     /** The account that was warned longest ago is first. */
-    private final Map<String, Set<String>> byAccount = new LinkedHashMap<>();
+    private final SequencedMap<String, Set<String>> byAccount = new LinkedHashMap<>();
 
     /** Adds a warning unless the account already has it. The text may quote a caller's input. */
     public void add(String account, String text) {
@@ -39,7 +39,7 @@ public class AccountWarningLog implements ServerState {
             }
             byAccount.put(account, warnings);
             if (byAccount.size() > MAX_ACCOUNTS) {
-                byAccount.remove(byAccount.keySet().iterator().next());
+                byAccount.pollFirstEntry();
             }
         }
     }

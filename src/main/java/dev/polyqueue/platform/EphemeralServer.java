@@ -47,9 +47,7 @@ public final class EphemeralServer implements ApplicationContextInitializer<Gene
             // Not earlier, because aborting the startup would leave files behind
             if (event instanceof ApplicationReadyEvent) {
                 printUrl(environment);
-                Thread watcher = new Thread(EphemeralServer::exitAtEndOfInput, "standard-input");
-                watcher.setDaemon(true);
-                watcher.start();
+                Thread.ofPlatform().name("standard-input").daemon().start(EphemeralServer::exitAtEndOfInput);
             }
         });
     }

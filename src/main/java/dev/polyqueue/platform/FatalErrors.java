@@ -38,8 +38,7 @@ public final class FatalErrors {
 
     /** Installs the handlers. They affect the whole JVM, so call this only if the server runs alone in it. */
     public static void installFor(SpringApplication server) {
-        server.addInitializers(
-                context -> new FatalErrors().install()); // after Spring Boot has reset the logging system
+        server.addInitializers(_ -> new FatalErrors().install()); // after Spring Boot has reset the logging system
     }
 
     private void install() {

@@ -21,16 +21,12 @@ public final class HeadStart {
 
     /** Returns at once. */
     public static void begin() {
-        Thread thread = new Thread(
-                () -> {
-                    List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
-                    if (helps(options, Runtime.getRuntime().availableProcessors())) {
-                        loadAll(HeadStart.class.getClassLoader());
-                    }
-                },
-                "head-start");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("head-start").daemon().start(() -> {
+            List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
+            if (helps(options, Runtime.getRuntime().availableProcessors())) {
+                loadAll(HeadStart.class.getClassLoader());
+            }
+        });
     }
 
     /** With a class archive, the main thread loads classes just as quickly by itself. */
@@ -44,7 +40,7 @@ public final class HeadStart {
                 BufferedReader names = new BufferedReader(new InputStreamReader(list, StandardCharsets.UTF_8));
                 names.lines().filter(line -> !line.startsWith("#")).forEach(name -> load(name, loader));
             }
-        } catch (IOException | RuntimeException ignored) {
+        } catch (IOException | RuntimeException _) {
             // The server starts without this help, but an uncaught exception would stop it
         }
     }
@@ -54,7 +50,7 @@ public final class HeadStart {
     private static void load(String name, ClassLoader loader) {
         try {
             Class.forName(name, false, loader).getDeclaredConstructors();
-        } catch (ClassNotFoundException | LinkageError ignored) {
+        } catch (ClassNotFoundException | LinkageError _) {
             // The list may be older than the libraries, or from another version of Java
         }
     }

@@ -23,11 +23,13 @@ public final class PoolThreadFactory implements ThreadFactory {
 
     @Override
     public Thread newThread(Runnable task) {
-        Thread thread = new Thread(task, name + "-" + numbers.incrementAndGet());
-        thread.setDaemon(true);
+        Thread thread = Thread.ofPlatform()
+                .name(name + "-" + numbers.incrementAndGet())
+                .daemon()
+                .unstarted(task);
         thread.setContextClassLoader(
                 PoolThreadFactory.class.getClassLoader()); // else Tomcat reports a leak at its stop
-        thread.setUncaughtExceptionHandler((failed, failure) -> log.error("Unexpected error in a task", failure));
+        thread.setUncaughtExceptionHandler((_, failure) -> log.error("Unexpected error in a task", failure));
         return thread;
     }
 }

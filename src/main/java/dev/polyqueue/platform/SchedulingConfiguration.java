@@ -40,8 +40,7 @@ class SchedulingConfiguration {
     @Bean
     ApplicationListener<ContextRefreshedEvent> threadPerJob(
             ThreadPoolTaskScheduler scheduler, ScheduledTaskHolder jobs) {
-        return refreshed ->
-                scheduler.setPoolSize(Math.max(1, jobs.getScheduledTasks().size()));
+        return _ -> scheduler.setPoolSize(Math.max(1, jobs.getScheduledTasks().size()));
     }
 
     @Bean
@@ -51,6 +50,6 @@ class SchedulingConfiguration {
 
     @Bean
     ApplicationListener<ContextClosedEvent> expectJobFailures() {
-        return closed -> stopping = true;
+        return _ -> stopping = true;
     }
 }

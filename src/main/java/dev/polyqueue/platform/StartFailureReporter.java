@@ -45,25 +45,19 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
     }
 
     private @Nullable String message(Throwable cause) {
-        if (cause instanceof DatabaseSetupException || cause instanceof EmbeddedPostgresException) {
-            return cause.getMessage();
-        }
-        if (cause instanceof InvalidSettingException bad) {
-            return bad.sentence();
-        }
-        if (cause instanceof BindException unreadable) {
-            return InvalidSettingException.describe(unreadable);
-        }
-        if (String.valueOf(cause.getMessage()).startsWith("Unable to load config data") && cause.getCause() != null) {
-            return cause.getMessage() + ": " + cause.getCause().getMessage();
-        }
-        // StartChecks has checked the port, but another program may have taken it since
-        if (cause instanceof PortInUseException taken) {
-            return ServerPort.describeTaken(taken.getPort());
-        }
-        if (cause instanceof java.net.BindException refused) {
-            return ServerPort.of(context.getEnvironment()).describe(refused);
-        }
-        return null;
+        return switch (cause) {
+            case DatabaseSetupException _, EmbeddedPostgresException _ -> cause.getMessage();
+            case InvalidSettingException bad -> bad.sentence();
+            case BindException unreadable -> InvalidSettingException.describe(unreadable);
+            case Throwable _
+            when String.valueOf(cause.getMessage()).startsWith("Unable to load config data")
+                    && cause.getCause() != null ->
+                cause.getMessage() + ": " + cause.getCause().getMessage();
+            // StartChecks has checked the port, but another program may have taken it since
+            case PortInUseException taken -> ServerPort.describeTaken(taken.getPort());
+            case java.net.BindException refused ->
+                ServerPort.of(context.getEnvironment()).describe(refused);
+            default -> null;
+        };
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface AccountMapping {
 
     /** Keeps the declared account. */
-    AccountMapping AS_DECLARED = (declared, isDefault) -> declared;
+    AccountMapping AS_DECLARED = (declared, _) -> declared;
 
     /**
      * Returns the account to use, or null to skip the declaration.

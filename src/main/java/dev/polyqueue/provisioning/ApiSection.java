@@ -55,7 +55,7 @@ public interface ApiSection {
      * not exist. The function may remember what it has read.
      */
     default Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
-        return id -> Optional.empty();
+        return _ -> Optional.empty();
     }
 
     /** The declarations for one API in all queue files. */

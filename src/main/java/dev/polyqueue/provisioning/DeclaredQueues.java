@@ -119,7 +119,7 @@ public final class DeclaredQueues {
     public List<TemplateResource> resourcesOfServer(Set<String> names, AccountMapping accounts) {
         return serverResources.get(
                 Set.copyOf(names),
-                absent -> templates.convert(serverFiles(), Map.of(), environment, accounts, new Problems()).stream()
+                _ -> templates.convert(serverFiles(), Map.of(), environment, accounts, new Problems()).stream()
                         .flatMap(file -> file.resources().stream())
                         .toList());
     }
@@ -153,7 +153,7 @@ public final class DeclaredQueues {
         problems.throwIfAny(QueueFiles.SETTING, given.describe());
         FileApplier applier =
                 new FileApplier(apis, given, declared, engine(), null); // the server has just been emptied
-        beans.getBean(DefinitionLimit.class).exempting(() -> applier.apply(step -> {}));
+        beans.getBean(DefinitionLimit.class).exempting(() -> applier.apply(_ -> {}));
         leaseFiles = given.contents();
         serverResources = newCache();
     }
@@ -181,7 +181,7 @@ public final class DeclaredQueues {
                 Stream.ofNullable(reader.readFromRequest(file.text())).forEach(values::add);
             }
             return values;
-        } catch (StackOverflowError deep) {
+        } catch (StackOverflowError _) {
             problems.add(Location.of(upload.names()), TOO_DEEP);
             return List.of();
         }
@@ -191,7 +191,7 @@ public final class DeclaredQueues {
     Contents readSent(Upload upload, List<Value> values, AccountMapping accounts, Problems problems) {
         try {
             return read(values, upload.parameters(), accounts, problems);
-        } catch (StackOverflowError deep) {
+        } catch (StackOverflowError _) {
             problems.add(Location.of(upload.names()), TOO_DEEP);
             return new Contents(List.of(), List.of());
         }

@@ -57,16 +57,15 @@ public final class DeclaredValues {
     }
 
     private static Object canonical(@Nullable Object value) {
-        if (value instanceof Value located) {
-            return canonical(located.plain());
-        }
-        if (value instanceof Map<?, ?> map) {
-            Map<String, Object> sorted = new TreeMap<>();
-            map.forEach((key, each) -> sorted.put(key.toString(), canonical(each)));
-            return sorted;
-        }
-        return value instanceof List<?> list
-                ? list.stream().map(DeclaredValues::canonical).toList()
-                : String.valueOf(value);
+        return switch (value) {
+            case Value located -> canonical(located.plain());
+            case Map<?, ?> map -> {
+                Map<String, Object> sorted = new TreeMap<>();
+                map.forEach((key, each) -> sorted.put(key.toString(), canonical(each)));
+                yield sorted;
+            }
+            case List<?> list -> list.stream().map(DeclaredValues::canonical).toList();
+            case null, default -> String.valueOf(value);
+        };
     }
 }

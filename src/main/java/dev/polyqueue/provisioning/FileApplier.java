@@ -121,7 +121,7 @@ final class FileApplier {
 
     /** Changes nothing. */
     Plan plan() {
-        return check.problems().count() > 0 ? Plan.refused(check.problems()) : reconcile(true, step -> {});
+        return check.problems().count() > 0 ? Plan.refused(check.problems()) : reconcile(true, _ -> {});
     }
 
     /**

@@ -33,14 +33,13 @@ public final class FileEntry {
 
     /** Adds a value unless it is null or an empty collection. Sorts a map by its keys. */
     public FileEntry put(String key, @Nullable Object value) {
-        if (value instanceof FileEntry nested) {
-            values.put(key, nested.values);
-        } else if (value instanceof Map<?, ?> map) {
-            if (!map.isEmpty()) {
-                values.put(key, new TreeMap<>(map));
-            }
-        } else if (value != null && !(value instanceof Collection<?> items && items.isEmpty())) {
-            values.put(key, value);
+        switch (value) {
+            case null -> {}
+            case FileEntry nested -> values.put(key, nested.values);
+            case Map<?, ?> map when map.isEmpty() -> {}
+            case Map<?, ?> map -> values.put(key, new TreeMap<>(map));
+            case Collection<?> items when items.isEmpty() -> {}
+            default -> values.put(key, value);
         }
         return this;
     }

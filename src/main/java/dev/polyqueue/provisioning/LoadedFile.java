@@ -25,9 +25,9 @@ record LoadedFile(Source origin, Map<String, Map<String, String>> declarations, 
         given.sources().forEach(source -> files.put(sourceOf.apply(source.file()), new TreeMap<>()));
         for (Declared each : declared) {
             Function<String, Map<String, String>> valuesIn =
-                    name -> files.computeIfAbsent(sourceOf.apply(name), included -> new TreeMap<>())
-                            .computeIfAbsent(each.id().text(), absent -> new TreeMap<>());
-            Map<String, String> unused = valuesIn.apply(each.location().file()); // even if it has no values
+                    name -> files.computeIfAbsent(sourceOf.apply(name), _ -> new TreeMap<>())
+                            .computeIfAbsent(each.id().text(), _ -> new TreeMap<>());
+            Map<String, String> _ = valuesIn.apply(each.location().file()); // even if it has no values
             each.values()
                     .forEach((key, value) -> valuesIn.apply(each.fileOf(key)).put(key, DeclaredValues.digest(value)));
         }

@@ -46,7 +46,7 @@ public record QueueFile(
                         ? of(named.group(2), optional, named.group(1))
                         : of(name, optional, null);
             }
-        } catch (InvalidPathException notAPath) {
+        } catch (InvalidPathException _) {
             // rejected below
         }
         throw QueueFileSettings.invalid(
@@ -164,7 +164,7 @@ public record QueueFile(
         checkExists();
         try {
             return TextFile.read(path);
-        } catch (NotUnicodeException notUnicode) {
+        } catch (NotUnicodeException _) {
             problems.add(Location.of(name), "the file " + NotUnicodeException.REASON);
             return null;
         } catch (IOException e) {

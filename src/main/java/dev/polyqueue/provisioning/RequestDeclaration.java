@@ -84,28 +84,28 @@ public final class RequestDeclaration {
     }
 
     private static Value value(@Nullable Object json) {
-        if (json instanceof Map<?, ?> object) {
-            return new Value.Entries(
-                    BODY,
-                    object.entrySet().stream()
-                            .map(member ->
-                                    new Value.Entry(BODY, String.valueOf(member.getKey()), value(member.getValue())))
-                            .toList());
-        }
-        if (json instanceof List<?> array) {
-            return new Value.Items(
-                    BODY, array.stream().map(RequestDeclaration::value).toList());
-        }
-        return new Value.Scalar(BODY, Objects.toString(json, ""), type(json));
+        return switch (json) {
+            case Map<?, ?> object ->
+                new Value.Entries(
+                        BODY,
+                        object.entrySet().stream()
+                                .map(member -> new Value.Entry(
+                                        BODY, String.valueOf(member.getKey()), value(member.getValue())))
+                                .toList());
+            case List<?> array ->
+                new Value.Items(
+                        BODY, array.stream().map(RequestDeclaration::value).toList());
+            case null, default -> new Value.Scalar(BODY, Objects.toString(json, ""), type(json));
+        };
     }
 
     private static Value.Type type(@Nullable Object scalar) {
-        if (scalar == null) {
-            return Value.Type.NOTHING;
-        }
-        if (scalar instanceof Number) {
-            return scalar instanceof Double ? Value.Type.DECIMAL : Value.Type.INTEGER;
-        }
-        return scalar instanceof Boolean ? Value.Type.FLAG : Value.Type.TEXT;
+        return switch (scalar) {
+            case null -> Value.Type.NOTHING;
+            case Double _ -> Value.Type.DECIMAL;
+            case Number _ -> Value.Type.INTEGER;
+            case Boolean _ -> Value.Type.FLAG;
+            default -> Value.Type.TEXT;
+        };
     }
 }

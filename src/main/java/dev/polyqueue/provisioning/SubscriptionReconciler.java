@@ -96,8 +96,7 @@ public record SubscriptionReconciler(
                     declared.subList(from, Math.min(declared.size(), from + MAX_PER_TRANSACTION));
             after = topics.edit(key, locked -> {
                         Topic topic = locked.topic();
-                        Outcome outcome =
-                                compare(key, topic.definition(), byName(topic), some, any -> null, reconciler);
+                        Outcome outcome = compare(key, topic.definition(), byName(topic), some, _ -> null, reconciler);
                         locked.revise(outcome.replaced(), outcome.drafts());
                         return outcome;
                     })
@@ -179,10 +178,10 @@ public record SubscriptionReconciler(
     /** See {@link ApiSection#titleFinder}. */
     public Function<DeclarationId, Optional<String>> titleFinder(TopicService topics) {
         Map<TopicKey, Map<String, Subscription>> known = new HashMap<>();
-        return id -> Optional.of(id).filter(any -> id.isOf(topicKind)).flatMap(any -> {
+        return id -> Optional.of(id).filter(_ -> id.isOf(topicKind)).flatMap(_ -> {
             TopicKey key = key(id);
             Map<String, Subscription> present = known.computeIfAbsent(
-                    key, absent -> topics.find(key).map(this::byName).orElse(Map.of()));
+                    key, _ -> topics.find(key).map(this::byName).orElse(Map.of()));
             return Optional.ofNullable(present.get(id.names().get(3))).map(found -> titleOf.apply(key, found));
         });
     }

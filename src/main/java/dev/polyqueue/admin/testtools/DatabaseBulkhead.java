@@ -80,7 +80,7 @@ public final class DatabaseBulkhead {
         do {
             try {
                 return attempt.apply(deadline);
-            } catch (StoreUnavailableException unavailable) {
+            } catch (StoreUnavailableException _) {
                 Deadline.after(RETRY_PAUSE).await();
             }
         } while (!deadline.hasPassed());

@@ -29,7 +29,7 @@ public final class Durations {
                             .toBigInteger()
                             .longValueExact())
                     : DurationStyle.detect(text).parse(text, ChronoUnit.SECONDS);
-        } catch (IllegalArgumentException | ArithmeticException invalid) {
+        } catch (IllegalArgumentException | ArithmeticException _) {
             throw new InvalidRequestException(
                     "\"" + name + "\" must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
         }

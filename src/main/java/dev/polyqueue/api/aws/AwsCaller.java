@@ -121,8 +121,8 @@ public final class AwsCaller implements AwsPrincipal {
         Map<String, String> keys = new HashMap<>();
         keys.put("aws:securetransport", Boolean.toString(endpoint().startsWith("https:")));
         keys.put("aws:sourceip", address());
-        keys.computeIfAbsent("aws:referer", key -> call.request().header("Referer"));
-        keys.computeIfAbsent("aws:useragent", key -> call.request().header("User-Agent"));
+        keys.computeIfAbsent("aws:referer", _ -> call.request().header("Referer"));
+        keys.computeIfAbsent("aws:useragent", _ -> call.request().header("User-Agent"));
         return keys;
     }
 }

@@ -84,7 +84,7 @@ public record AwsSettings(
                 .matcher(text.strip())
                 .results()
                 .map(pair -> pair.group().split("=", 2))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, last) -> last));
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last));
     }
 
     private static void checkOrigin(String origin) {

@@ -25,22 +25,26 @@ public final class DeclaredPolicies {
     }
 
     private static Value withAccountsAsText(Value value, boolean isPrincipal) {
-        if (value instanceof Value.Entries mapping) {
-            List<Entry> entries = new ArrayList<>();
-            for (Entry entry : mapping.entries()) {
-                Value member = withAccountsAsText(entry.value(), entry.key().equals("AWS"));
-                entries.add(new Entry(entry.location(), entry.key(), member));
+        return switch (value) {
+            case Value.Entries mapping -> {
+                List<Entry> entries = new ArrayList<>();
+                for (Entry entry : mapping.entries()) {
+                    Value member = withAccountsAsText(entry.value(), entry.key().equals("AWS"));
+                    entries.add(new Entry(entry.location(), entry.key(), member));
+                }
+                yield new Value.Entries(value.location(), entries);
             }
-            return new Value.Entries(value.location(), entries);
-        }
-        if (value instanceof Value.Items list) {
-            List<Value> items = new ArrayList<>();
-            for (Value item : list.values()) {
-                items.add(withAccountsAsText(item, isPrincipal));
+            case Value.Items list -> {
+                List<Value> items = new ArrayList<>();
+                for (Value item : list.values()) {
+                    items.add(withAccountsAsText(item, isPrincipal));
+                }
+                yield new Value.Items(value.location(), items);
             }
-            return new Value.Items(value.location(), items);
-        }
-        String text = Value.text(value);
-        return isPrincipal && AwsSettings.isAccount(text) ? Value.of(value.location(), text) : value;
+            case Value.Scalar _ -> {
+                String text = Value.text(value);
+                yield isPrincipal && AwsSettings.isAccount(text) ? Value.of(value.location(), text) : value;
+            }
+        };
     }
 }

@@ -51,7 +51,7 @@ public final class Limits {
     public static Optional<BigDecimal> number(String text) {
         try {
             return text.length() <= MAX_NUMBER_CHARS ? Optional.of(new BigDecimal(text)) : Optional.empty();
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException _) {
             return Optional.empty();
         }
     }

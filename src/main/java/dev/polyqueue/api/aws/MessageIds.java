@@ -37,7 +37,7 @@ public final class MessageIds {
             long displaced = uuid.getLeastSignificantBits() >>> 58 & 0xF;
             long id = unmix(uuid.getMostSignificantBits() & ~VERSION_BITS | displaced << 12);
             return messageId(id).equals(messageId) ? id : null;
-        } catch (IllegalArgumentException notUuid) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
     }

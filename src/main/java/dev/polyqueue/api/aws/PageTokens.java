@@ -31,7 +31,7 @@ public final class PageTokens {
                     .filter(text -> text.startsWith(scope + SEPARATOR))
                     .map(text -> text.substring(scope.length() + 1))
                     .filter(position -> position.chars().allMatch(c -> c > ' ' && c <= '~'));
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

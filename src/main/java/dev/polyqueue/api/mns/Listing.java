@@ -55,7 +55,7 @@ public record Listing(String prefix, @Nullable String after, int limit, boolean 
             if (name.indexOf('\0') < 0) { // PostgreSQL accepts no text that contains it
                 return name;
             }
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             // rejected below
         }
         throw MnsErrors.invalidArgument("x-mns-marker must be the NextMarker of a previous response");

@@ -37,7 +37,7 @@ class AppliedFileRepository {
 
     List<AppliedFile> all() {
         return jdbc.sql(ALL)
-                .query((row, n) -> new AppliedFile(
+                .query((row, _) -> new AppliedFile(
                         row.getObject("id", UUID.class),
                         row.getString("name"),
                         row.getString("path"),
@@ -47,7 +47,7 @@ class AppliedFileRepository {
 
     Set<String> names() {
         return Set.copyOf(
-                jdbc.sql(NAMES).query((row, n) -> row.getString("name")).list());
+                jdbc.sql(NAMES).query((row, _) -> row.getString("name")).list());
     }
 
     void save(AppliedFile file, long now) {

@@ -150,7 +150,7 @@ public class BulkTaskService {
             return repository
                     .saveAndFlush(new BulkTaskEntity(selection, perSecond, origin, filter, now()))
                     .toBulkTask();
-        } catch (DataIntegrityViolationException deleted) {
+        } catch (DataIntegrityViolationException _) {
             throw new QueueNotFoundException();
         }
     }

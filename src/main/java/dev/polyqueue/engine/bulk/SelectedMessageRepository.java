@@ -231,7 +231,7 @@ class SelectedMessageRepository {
                 .param("id", taskId)
                 .param("passed", passed)
                 .param("limit", limit)
-                .query((row, n) -> new MessagePosition(
+                .query((row, _) -> new MessagePosition(
                         row.getInt("bucket"),
                         row.getLong("visible_at"),
                         row.getLong("id"),
@@ -285,7 +285,7 @@ class SelectedMessageRepository {
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
         List<DeliveryKey> released = standard(release, consumerGroupId, seen)
                 .param("toOriginalPosition", toOriginalPosition)
-                .query((row, n) -> new DeliveryKey(
+                .query((row, _) -> new DeliveryKey(
                         queue.id(),
                         consumerGroupId,
                         row.getInt("bucket"),
@@ -329,18 +329,18 @@ class SelectedMessageRepository {
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
         return new QueuePartition<>(keys, queue.id(), false)
                 .sql(jdbc, statement)
-                .param("queueIds", longs(keys, key -> queue.id()));
+                .param("queueIds", longs(keys, _ -> queue.id()));
     }
 
     private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
-        return change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
+        return change.param("consumerGroupId", ints(seen, _ -> consumerGroupId))
                 .param("bucket", ints(seen, MessagePosition::bucket))
                 .param("visibleAt", longs(seen, MessagePosition::visibleAt))
                 .param("id", longs(seen, MessagePosition::id));
     }
 
     private static StatementSpec fifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
-        return change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
+        return change.param("consumerGroupId", ints(seen, _ -> consumerGroupId))
                 .param("messageGroup", texts(seen, MessagePosition::messageGroup))
                 .param("sequence", longs(seen, MessagePosition::sequence));
     }

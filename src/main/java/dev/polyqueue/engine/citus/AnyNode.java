@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 public final class AnyNode {
 
     private static final int COORDINATOR = -1;
-    private static final ThreadLocal<Integer> PREFERRED = ThreadLocal.withInitial(() -> COORDINATOR);
+    private static final ScopedValue<Integer> PREFERRED = ScopedValue.newInstance();
 
     private AnyNode() {}
 
@@ -20,15 +20,12 @@ public final class AnyNode {
      * @param preferred the node to use if it responds, see {@link NodeAffinity}
      */
     public static void run(int preferred, Runnable action) {
-        with(preferred, () -> {
-            action.run();
-            return true;
-        });
+        ScopedValue.where(PREFERRED, preferred).run(action);
     }
 
     /** Within {@link #run}, lets the transactions that the action begins go to the coordinator. */
     public static <T> T suspend(Supplier<T> action) {
-        return with(COORDINATOR, action);
+        return ScopedValue.where(PREFERRED, COORDINATOR).call(action::get);
     }
 
     /** Whether this thread's transactions may go to any node. */
@@ -38,16 +35,6 @@ public final class AnyNode {
 
     /** The node that was passed to {@link #run}; negative unless any node {@link #isAllowed}. */
     public static int preferred() {
-        return PREFERRED.get();
-    }
-
-    private static <T> T with(int node, Supplier<T> action) {
-        int before = PREFERRED.get();
-        PREFERRED.set(node);
-        try {
-            return action.get();
-        } finally {
-            PREFERRED.set(before);
-        }
+        return PREFERRED.orElse(COORDINATOR);
     }
 }

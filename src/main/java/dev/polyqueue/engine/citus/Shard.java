@@ -36,7 +36,7 @@ public record Shard<R>(List<R> rows, List<Long> queueIds) {
     public StatementSpec sql(JdbcClient jdbc, String statement) {
         return jdbc.sql(statement)
                 .param("anyQueue", queueIds.isEmpty())
-                .param("queueId", queueIds.isEmpty() ? 0L : queueIds.get(0))
+                .param("queueId", queueIds.isEmpty() ? 0L : queueIds.getFirst())
                 .param("queueIds", SqlArrays.longs(queueIds, Long::longValue));
     }
 }

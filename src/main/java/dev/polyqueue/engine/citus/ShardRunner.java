@@ -159,7 +159,7 @@ public class ShardRunner {
         Map<Long, List<R>> byQueue = rows.stream().collect(groupingBy(queueId::applyAsLong));
         return transactions.call(() -> jdbc.sql(LOCATE)
                 .param("ids", SqlArrays.longs(byQueue.keySet(), Long::longValue))
-                .query((row, n) -> {
+                .query((row, _) -> {
                     List<Long> ids = Stream.of((Long[]) row.getArray("ids").getArray())
                             .sorted()
                             .toList();

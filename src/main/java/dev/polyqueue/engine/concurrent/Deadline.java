@@ -35,7 +35,7 @@ public final class Deadline {
     public void await() {
         try {
             TimeUnit.NANOSECONDS.sleep(remainingNanos());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             throw Futures.stopping();
         }
     }

@@ -30,9 +30,9 @@ public final class Futures {
     public static <T> T await(Future<T> future, Deadline deadline, Supplier<? extends RuntimeException> late) {
         try {
             return future.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException timeout) {
+        } catch (TimeoutException _) {
             throw late.get();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             throw stopping();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof Error error) {

@@ -17,7 +17,7 @@ public final class Locks {
             if (!lock.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw StoreUnavailableException.timedOut();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             throw Futures.stopping();
         }
         try {

@@ -93,20 +93,20 @@ public final class WorkerPool implements AutoCloseable {
                     return call.call();
                 },
                 result);
-        return result.whenComplete((value, failure) -> shared.remove(key, result)); // it may never have begun
+        return result.whenComplete((_, _) -> shared.remove(key, result)); // it may never have begun
     }
 
     private <T> void start(Callable<T> call, CompletableFuture<T> result) {
         CompletableFuture<Boolean> begun = new CompletableFuture<>();
         begun.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS)
-                .exceptionally(late -> result.completeExceptionally(StoreUnavailableException.timedOut()));
+                .exceptionally(_ -> result.completeExceptionally(StoreUnavailableException.timedOut()));
         try {
             threads.execute(() -> {
                 if (begun.complete(true)) {
                     complete(result, call);
                 }
             });
-        } catch (RejectedExecutionException full) {
+        } catch (RejectedExecutionException _) {
             begun.complete(false);
             result.completeExceptionally(closed ? StoreUnavailableException.stopping() : new OverloadedException());
         }

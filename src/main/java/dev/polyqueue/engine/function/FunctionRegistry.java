@@ -78,7 +78,7 @@ public class FunctionRegistry implements QueueListener {
 
     @Override
     public synchronized void someChanged() {
-        adopt(loader.load(Objects.requireNonNullElse(known, Snapshot.EMPTY)), id -> true);
+        adopt(loader.load(Objects.requireNonNullElse(known, Snapshot.EMPTY)), _ -> true);
     }
 
     private synchronized void mappingChanged(UUID id) {

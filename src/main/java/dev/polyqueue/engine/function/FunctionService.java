@@ -14,7 +14,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -37,7 +36,7 @@ public class FunctionService {
     private final ClockRegistry clocks;
 
     /** While a thread is in {@link #asOneChange}, whether it has changed anything. */
-    private final ThreadLocal<@Nullable AtomicBoolean> unannounced = new ThreadLocal<>();
+    private final ScopedValue<AtomicBoolean> unannounced = ScopedValue.newInstance();
 
     FunctionService(
             FunctionRepository functions,
@@ -207,16 +206,14 @@ public class FunctionService {
      * mappings. Each change has its own transaction, unless the work starts one.
      */
     public void asOneChange(Runnable work) {
-        if (unannounced.get() != null) {
+        if (unannounced.isBound()) {
             work.run();
             return;
         }
         AtomicBoolean changed = new AtomicBoolean();
-        unannounced.set(changed);
         try {
-            work.run();
+            ScopedValue.where(unannounced, changed).run(work);
         } finally {
-            unannounced.remove();
             if (changed.get()) {
                 announce(registry::refresh);
             }
@@ -224,9 +221,8 @@ public class FunctionService {
     }
 
     private void announce(Runnable refresh) {
-        AtomicBoolean later = unannounced.get();
-        if (later != null) {
-            later.set(true);
+        if (unannounced.isBound()) {
+            unannounced.get().set(true);
         } else {
             wakeupNotifier.notifyQueuesChanged();
             refresh.run();
@@ -254,7 +250,7 @@ public class FunctionService {
 
     private <T> Optional<T> change(Supplier<Optional<T>> statements) {
         Optional<T> changed = commit(statements);
-        changed.ifPresent(any -> announce(registry::refresh));
+        changed.ifPresent(_ -> announce(registry::refresh));
         return changed;
     }
 

@@ -26,7 +26,7 @@ public record Functions(Map<FunctionKey, RemoteFunction> byKey, List<EventSource
     /** The ID by which a test detaches the handler that a mapping invokes; empty if it invokes none. */
     public Optional<UUID> handlerId(EventSourceMapping mapping) {
         return mapping.attached()
-                ? Optional.of(mapping.id()).filter(id -> byKey.containsKey(mapping.function()))
+                ? Optional.of(mapping.id()).filter(_ -> byKey.containsKey(mapping.function()))
                 : Optional.ofNullable(byKey.get(mapping.function()))
                         .map(RemoteFunction::handler)
                         .map(RemoteFunction.Handler::id);

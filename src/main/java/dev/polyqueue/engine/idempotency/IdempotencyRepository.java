@@ -69,7 +69,7 @@ class IdempotencyRepository {
     Optional<StoredKey> find(String id) {
         return jdbc.sql(FIND)
                 .param("id", id)
-                .query((row, n) -> new StoredKey(
+                .query((row, _) -> new StoredKey(
                         row.getString("request"),
                         row.getLong("alive_until"),
                         row.getBoolean("answered"),
@@ -81,7 +81,7 @@ class IdempotencyRepository {
         return jdbc.sql(FIND_ANSWER)
                 .param("id", request.id())
                 .param("request", request.digest())
-                .<KeyClaim>query((row, n) ->
+                .<KeyClaim>query((row, _) ->
                         new Answer(row.getInt("status"), row.getString("content_type"), row.getBytes("body")))
                 .optional();
     }

@@ -7,7 +7,7 @@ import dev.polyqueue.engine.queue.Provider;
 public interface AttributeFilter {
 
     /** Selects every message. */
-    AttributeFilter ALL = attributes -> true;
+    AttributeFilter ALL = _ -> true;
 
     boolean selects(Attributes attributes);
 

@@ -73,7 +73,7 @@ public final class MemoryBudget {
      */
     public <T> CompletableFuture<T> whileReserved(long bytes, Supplier<CompletableFuture<T>> call) {
         return tryReserve(bytes)
-                .map(reserved -> call.get().whenComplete((result, failure) -> reserved.close()))
+                .map(reserved -> call.get().whenComplete((_, _) -> reserved.close()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new OverloadedException()));
     }
 

@@ -107,7 +107,7 @@ public final class ReceiptHandleCodec {
         byte[] bytes;
         try {
             bytes = decoder.apply(handle);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
         int length = bytes.length - MAC_BYTES;

@@ -110,7 +110,7 @@ public class ActiveConsumerGroupRepository {
         deactivateAll(queueIds);
         List<Row> rows = jdbc.sql(ORIGINALS)
                 .param("queueIds", longs(queueIds, Long::longValue))
-                .query((row, n) -> new Row(row.getLong("id"), row.getLong("version"), row.getInt("consumer_group_id")))
+                .query((row, _) -> new Row(row.getLong("id"), row.getLong("version"), row.getInt("consumer_group_id")))
                 .list();
         for (QueuePartition<Row> part : distribution.split(rows, Row::queueId)) {
             part.insert(jdbc, INSERT, longs(part.rows(), Row::queueId))
@@ -142,7 +142,7 @@ public class ActiveConsumerGroupRepository {
             int current = part.sql(jdbc, COUNT_CURRENT)
                     .param("queueIds", longs(part.rows(), Queue::id))
                     .param("queueVersion", longs(part.rows(), Queue::version))
-                    .query((row, n) -> row.getInt("current_queues"))
+                    .query((row, _) -> row.getInt("current_queues"))
                     .single();
             if (current < part.rows().size()) {
                 throw new QueueChangedException();

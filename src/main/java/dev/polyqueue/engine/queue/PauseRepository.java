@@ -40,7 +40,7 @@ class PauseRepository {
     List<QueueKey> withPauses(@Nullable String account) {
         return jdbc.sql(WITH_PAUSES)
                 .param("account", account, Types.VARCHAR)
-                .query((row, n) -> new QueueKey(
+                .query((row, _) -> new QueueKey(
                         Provider.valueOf(row.getString("provider")),
                         row.getString("account"),
                         row.getString("region"),
@@ -54,7 +54,7 @@ class PauseRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", ints(groups, ConsumerGroup::id))
                 .param("sentAfter", queue.expiredUntil(now))
-                .query((row, n) -> {
+                .query((row, _) -> {
                     Long oldest = row.getObject("oldest", Long.class);
                     return new Backlog(row.getLong("messages"), oldest == null ? null : oldest + retention);
                 })

@@ -95,7 +95,7 @@ public record Queue(
 
     /** The primary consumer group, which every queue has. APIs without consumer groups use only this one. */
     public ConsumerGroup primary() {
-        return allConsumerGroups.get(0);
+        return allConsumerGroups.getFirst();
     }
 
     public Optional<ConsumerGroup> consumerGroup(String name) {

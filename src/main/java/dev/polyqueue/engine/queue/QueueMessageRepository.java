@@ -76,7 +76,7 @@ class QueueMessageRepository {
 
     /** Applies a new delay, counted from the send time, to the messages of a FIFO queue that were never received. */
     void delayWaiting(Queue queue, Duration delay, long now) {
-        on(queue, LOCK_MESSAGE_GROUPS).query(row -> {});
+        on(queue, LOCK_MESSAGE_GROUPS).query(_ -> {});
         on(queue, DELAY_WAITING)
                 .param("delay", delay.toMillis())
                 .param("now", now)

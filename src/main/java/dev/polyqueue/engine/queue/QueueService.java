@@ -226,7 +226,7 @@ public class QueueService {
     /** Deletes all messages of the queue (visible, delayed and in flight) and its deduplication history. */
     @Transactional
     public Optional<Queue> purge(QueueKey key) {
-        return purge(key, consumerGroup -> true);
+        return purge(key, _ -> true);
     }
 
     /** Purges only the chosen consumer groups and dead-letter groups; empty if the queue does not exist. */

@@ -75,7 +75,7 @@ final class MessageMover {
             remaining.removeAll(Set.copyOf(chosen));
         }
         MoveCursor passed =
-                remaining.isEmpty() ? page.end() : remaining.get(0).key().before();
+                remaining.isEmpty() ? page.end() : remaining.getFirst().key().before();
         entity.advance(moved.size(), passed, failure);
         return new MoveStep(moved, remaining.isEmpty() && page.last(), failure);
     }

@@ -105,7 +105,7 @@ public class MessageTransfer {
         if (bytes > 0) {
             disk.require(bytes); // the space of the originals is free only after a vacuum
         }
-        try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
+        try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
             if (messages.isEmpty()) {
                 moved = List.of();
             } else if (source.deadLetterPolicy().createsNewMessage()) {

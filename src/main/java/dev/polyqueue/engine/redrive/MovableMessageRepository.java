@@ -133,7 +133,7 @@ class MovableMessageRepository {
         return select.param("queueId", source.id())
                 .param("consumerGroupId", source.primary().id())
                 .param("limit", limit)
-                .query((row, n) -> MoveCandidate.of(row))
+                .query((row, _) -> MoveCandidate.of(row))
                 .list();
     }
 
@@ -141,21 +141,21 @@ class MovableMessageRepository {
     List<MoveCandidate> findAt(Queue source, int consumerGroupId, List<MessagePosition> messages, long now) {
         if (source.isFifo()) {
             return sql(FIND_AT_FIFO, source, messages)
-                    .param("consumerGroupId", ints(messages, message -> consumerGroupId))
+                    .param("consumerGroupId", ints(messages, _ -> consumerGroupId))
                     .param("messageGroup", texts(messages, MessagePosition::messageGroup))
                     .param("sequence", longs(messages, MessagePosition::sequence))
                     .param("now", now)
-                    .query((row, n) -> MoveCandidate.of(row))
+                    .query((row, _) -> MoveCandidate.of(row))
                     .list();
         }
         List<MessagePosition> visible =
                 messages.stream().filter(message -> message.visibleAt() <= now).toList();
         return sql(FIND_AT, source, visible)
-                .param("consumerGroupId", ints(visible, message -> consumerGroupId))
+                .param("consumerGroupId", ints(visible, _ -> consumerGroupId))
                 .param("bucket", ints(visible, MessagePosition::bucket))
                 .param("visibleAt", longs(visible, MessagePosition::visibleAt))
                 .param("id", longs(visible, MessagePosition::id))
-                .query((row, n) -> MoveCandidate.of(row))
+                .query((row, _) -> MoveCandidate.of(row))
                 .list();
     }
 
@@ -169,7 +169,7 @@ class MovableMessageRepository {
                 .param("messageGroup", texts(wanted, group -> group))
                 .param("queueId", source.id())
                 .param("consumerGroupId", source.primary().id())
-                .query((row, n) -> row.getString("message_group"))
+                .query((row, _) -> row.getString("message_group"))
                 .list());
     }
 
@@ -179,7 +179,7 @@ class MovableMessageRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", queue.primary().id())
                 .param("queueVersion", queue.version())
-                .query((row, n) -> true)
+                .query((_, _) -> true)
                 .list()
                 .isEmpty();
     }
@@ -191,7 +191,7 @@ class MovableMessageRepository {
     List<Removed> remove(Queue source, List<MoveCandidate> messages) {
         int consumerGroupId = source.primary().id();
         List<Removed> removed = sql(REMOVE, source, messages)
-                .param("consumerGroupId", ints(messages, message -> consumerGroupId))
+                .param("consumerGroupId", ints(messages, _ -> consumerGroupId))
                 .param("bucket", ints(messages, MoveCandidate::bucket))
                 .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
                 .param("id", longs(messages, message -> message.key().id()))
@@ -207,14 +207,12 @@ class MovableMessageRepository {
         return jdbc.sql(ORIGINS)
                 .param("queueId", queue.id())
                 .param("consumerGroupId", queue.primary().id())
-                .query((row, n) -> row.getString("source"))
+                .query((row, _) -> row.getString("source"))
                 .list();
     }
 
     /** Begins a statement that joins message keys. Each key includes the queue, so that Citus uses the index. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return QueuePartition.of(queue.id(), keys)
-                .sql(jdbc, statement)
-                .param("queueIds", longs(keys, key -> queue.id()));
+        return QueuePartition.of(queue.id(), keys).sql(jdbc, statement).param("queueIds", longs(keys, _ -> queue.id()));
     }
 }

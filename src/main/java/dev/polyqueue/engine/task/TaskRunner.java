@@ -104,7 +104,7 @@ public class TaskRunner {
         try {
             return tryStep(context -> lockAndStep(task.handler(), task.id(), context))
                     .orElse(false);
-        } catch (OverloadedException noMemory) {
+        } catch (OverloadedException _) {
             return false; // a later round tries again
         } catch (RuntimeException failure) {
             retryAt.put(task.id(), AFTER_FAILURE.nextRunAt(startedAt, System.nanoTime()));
@@ -160,7 +160,7 @@ public class TaskRunner {
             R result = transactions.call(() -> step.apply(context));
             context.wake(receivers);
             return Optional.of(result);
-        } catch (QueueChangedException byAnotherServer) {
+        } catch (QueueChangedException _) {
             context.evictQueues();
             return Optional.empty();
         }

@@ -153,21 +153,21 @@ class AccountClockRepository {
     }
 
     List<SavedClock> all() {
-        return jdbc.sql(ALL).query((row, n) -> clock(row)).list();
+        return jdbc.sql(ALL).query((row, _) -> clock(row)).list();
     }
 
     /** Returns the accounts' saved clocks, and keeps them from being removed until the transaction ends. */
     List<SavedClock> hold(List<String> accounts) {
         return jdbc.sql(HOLD)
                 .param("accounts", texts(accounts, account -> account))
-                .query((row, n) -> clock(row))
+                .query((row, _) -> clock(row))
                 .list();
     }
 
     Optional<SavedClock> remove(String account) {
         return jdbc.sql(REMOVE)
                 .param("account", account)
-                .query((row, n) -> clock(row))
+                .query((row, _) -> clock(row))
                 .optional();
     }
 
@@ -196,7 +196,7 @@ class AccountClockRepository {
         archives.moveBack(account, now);
         for (long topicId : jdbc.sql(AccountRepository.TOPICS)
                 .param("account", account)
-                .query((row, n) -> row.getLong("id"))
+                .query((row, _) -> row.getLong("id"))
                 .list()) {
             jdbc.sql(MOVE_PUSHES_BACK)
                     .param("topicId", topicId)

@@ -25,7 +25,7 @@ class AccountConsumerGroupRepository {
     List<AccountConsumerGroup> findByAccount(String account) {
         return jdbc.sql(OF_ACCOUNT)
                 .param("account", account)
-                .query((row, n) -> new AccountConsumerGroup(
+                .query((row, _) -> new AccountConsumerGroup(
                         row.getLong("id"),
                         row.getInt("consumer_group_id"),
                         row.getBoolean("fifo"),

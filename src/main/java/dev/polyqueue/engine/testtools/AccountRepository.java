@@ -208,7 +208,7 @@ class AccountRepository {
      */
     private void deleteAllButQueues(String account, long since) {
         jdbc.sql(DELETE_MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
-        jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
+        jdbc.sql(LOCK_QUEUES).param("account", account).query((_, _) -> true).list();
         jdbc.sql(DELETE_GROUPS_AND_TOPICS)
                 .param("account", account)
                 .param("since", since)
@@ -217,12 +217,12 @@ class AccountRepository {
 
     /** Runs a statement that returns IDs, and sorts them, because rows are locked in ID order. */
     private static Set<Long> ids(StatementSpec queues) {
-        return new TreeSet<>(queues.query((row, n) -> row.getLong("id")).list());
+        return new TreeSet<>(queues.query((row, _) -> row.getLong("id")).list());
     }
 
     Set<String> allAccounts() {
         return Set.copyOf(jdbc.sql(ALL_ACCOUNTS)
-                .query((row, n) -> row.getString("account"))
+                .query((row, _) -> row.getString("account"))
                 .list());
     }
 }

@@ -167,7 +167,7 @@ class DueMessageRepository {
         return shardsOf(account).stream()
                 .map(shard -> sql(COUNT, shard, now)
                         .param("until", until)
-                        .query((row, n) -> new Due(row.getLong("visible"), row.getLong("expired")))
+                        .query((row, _) -> new Due(row.getLong("visible"), row.getLong("expired")))
                         .single())
                 .reduce(
                         new Due(0, 0),
@@ -185,10 +185,10 @@ class DueMessageRepository {
                             REMOVE_EXPIRED,
                             ARCHIVE_EXPIRED,
                             text -> sql(text, shard, now).param("limit", archiving.maxMessages(MAX_PER_STEP)),
-                            (row, n) -> Expired.of(row)));
+                            (row, _) -> Expired.of(row)));
             List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
                     .param("limit", MAX_PER_STEP)
-                    .query((row, n) -> new Locked(
+                    .query((row, _) -> new Locked(
                             new MessageGroupKey(
                                     row.getLong("queue_id"),
                                     row.getInt("consumer_group_id"),
@@ -210,7 +210,7 @@ class DueMessageRepository {
                                         .param("deadLetterAfter", ints(locked, Locked::deadLetterAfter))
                                         .param("now", now)
                                         .param("limit", archiving.maxMessages(MAX_PER_STEP)),
-                                (row, n) -> Expired.of(row)));
+                                (row, _) -> Expired.of(row)));
                 messageGroups.updateHeads(groups, now);
             }
         }

@@ -83,7 +83,7 @@ class SavedClockTracker implements ClockGuard {
     /** On Citus, only the coordinator has the table. */
     private List<SavedClock> read(List<String> accounts) {
         return AnyNode.isAllowed()
-                ? AnyNode.suspend(() -> Objects.requireNonNull(separately.execute(status -> repository.hold(accounts))))
+                ? AnyNode.suspend(() -> Objects.requireNonNull(separately.execute(_ -> repository.hold(accounts))))
                 : repository.hold(accounts);
     }
 
@@ -92,7 +92,7 @@ class SavedClockTracker implements ClockGuard {
     void follow() {
         if (!known.isEmpty()) {
             transactions.call(() -> {
-                hold(account -> true);
+                hold(_ -> true);
                 return true;
             });
         }

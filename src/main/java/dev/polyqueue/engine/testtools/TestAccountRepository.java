@@ -63,7 +63,7 @@ class TestAccountRepository {
     Optional<String> templateResources(String account) {
         return jdbc.sql(TEMPLATE_RESOURCES)
                 .param("account", account)
-                .query((row, n) -> row.getString("template_resources"))
+                .query((row, _) -> row.getString("template_resources"))
                 .optional();
     }
 
@@ -77,7 +77,7 @@ class TestAccountRepository {
     List<String> unusedSince(long since) {
         return jdbc.sql(UNUSED)
                 .param("since", since)
-                .query((row, n) -> row.getString("account"))
+                .query((row, _) -> row.getString("account"))
                 .list();
     }
 

@@ -23,21 +23,15 @@ public final class AlarmScheduler implements AutoCloseable {
     /** The longest wait before an alarm checks its clock again, because the clock's speed may change meanwhile. */
     private static final long MAX_ESTIMATED_MILLIS = 10_000;
 
-    private final ScheduledThreadPoolExecutor timer =
-            new ScheduledThreadPoolExecutor(1, AlarmScheduler::newThread, new DiscardPolicy());
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("alarms").daemon()::unstarted, new DiscardPolicy());
     private final Set<Alarm> pending = ConcurrentHashMap.newKeySet();
 
     /** @param clocks the clocks whose changes make the alarms reschedule */
     public AlarmScheduler(ClockRegistry clocks) {
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        clocks.onChange(accounts -> pending.forEach(Alarm::schedule));
-    }
-
-    private static Thread newThread(Runnable work) {
-        Thread thread = new Thread(work, "alarms");
-        thread.setDaemon(true);
-        return thread;
+        clocks.onChange(_ -> pending.forEach(Alarm::schedule));
     }
 
     /** Creates an alarm that is not set. */

@@ -46,12 +46,12 @@ public final class ClockRegistry {
     private final Map<String, Setting> settings = new ConcurrentHashMap<>();
     private final List<Consumer<Predicate<String>>> listeners = new CopyOnWriteArrayList<>();
     private final LoadingCache<String, Lock> locks =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(account -> new ReentrantLock(true));
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(_ -> new ReentrantLock(true));
 
     /** @param service the clock for accounts whose clock was not moved or frozen */
     public ClockRegistry(Clock service) {
         this.service = service;
-        service.onChange(() -> notifyListeners(account -> true));
+        service.onChange(() -> notifyListeners(_ -> true));
     }
 
     public Clock of(String account) {
@@ -171,12 +171,12 @@ public final class ClockRegistry {
      * @param frozenAt the time that a frozen clock shows, or null if it runs
      */
     public void restore(String account, long leadMillis, @Nullable Long frozenAt) {
-        change(account, setting -> new Setting(leadMillis, frozenAt));
+        change(account, _ -> new Setting(leadMillis, frozenAt));
     }
 
     /** Returns an account to real time. */
     public void reset(String account) {
-        change(account, setting -> Setting.NONE);
+        change(account, _ -> Setting.NONE);
     }
 
     private void change(String account, UnaryOperator<Setting> step) {
@@ -185,7 +185,7 @@ public final class ClockRegistry {
     }
 
     private void set(String account, UnaryOperator<Setting> step) {
-        settings.compute(account, (key, before) -> {
+        settings.compute(account, (_, before) -> {
             Setting after = step.apply(before == null ? Setting.NONE : before);
             return after.equals(Setting.NONE) ? null : after;
         });

@@ -60,7 +60,7 @@ public record Pacing(int factor, Duration min, Duration max) {
                 processed = step.getAsInt();
                 TimeUnit.NANOSECONDS.sleep(pauseNanos(System.nanoTime() - startedAt));
             } while (processed > 0);
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -81,10 +81,9 @@ public final class Dispatcher implements AutoCloseable {
         this.attemptRunner = attemptRunner;
         this.clocks = clocks;
         this.alarm = alarms.create(clocks.service(), this::wake);
-        this.thread = new Thread(this::run, "push");
-        thread.setDaemon(true);
+        this.thread = Thread.ofPlatform().name("push").daemon().unstarted(this::run);
         thread.start();
-        clocks.onChange(accounts -> wake());
+        clocks.onChange(_ -> wake());
     }
 
     /**
@@ -155,7 +154,7 @@ public final class Dispatcher implements AutoCloseable {
                 signal.acquire();
                 signal.drainPermits();
                 dispatch();
-            } catch (InterruptedException stop) {
+            } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
                 if (closed) {
@@ -244,7 +243,7 @@ public final class Dispatcher implements AutoCloseable {
         }
 
         void reserve() {
-            int limit = Math.max(1, Math.min(MAX_PER_SUBSCRIPTION, MAX_PER_ROUND / Math.max(1, subscriptions.size())));
+            int limit = Math.clamp(MAX_PER_ROUND / Math.max(1, subscriptions.size()), 1, MAX_PER_SUBSCRIPTION);
             List<Search> searches = subscriptions.stream()
                     .map(due ->
                             new Search(due.topic.id(), due.subscription.id(), Math.min(limit, due.allowed), due.now))
@@ -313,7 +312,7 @@ public final class Dispatcher implements AutoCloseable {
         CompletableFuture<?> ended = CompletableFuture.completedFuture(attempt.push())
                 .thenCompose(attemptRunner::attempt)
                 .thenCompose(result -> settle(attempt, result))
-                .whenComplete((settled, failure) -> finish(attempt));
+                .whenComplete((_, _) -> finish(attempt));
         failures.watch(
                 ended,
                 "Cannot complete a push to the subscription {}",
@@ -354,7 +353,7 @@ public final class Dispatcher implements AutoCloseable {
                                     clocks.now(attempt.push().topic().account())))
                             .toArray(CompletableFuture[]::new))
                     .get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             log.debug(

@@ -94,14 +94,14 @@ final class FastForward {
     CompletableFuture<?> run() {
         return awaitRunningAndLease()
                 // The dispatcher starts further pushes until all are leased, and their retries may be due too.
-                .thenCompose(leased ->
-                        running().isEmpty() ? CompletableFuture.completedFuture(null) : awaitRunningAndLease())
-                .thenCompose(leased -> attemptLeased());
+                .thenCompose(
+                        _ -> running().isEmpty() ? CompletableFuture.completedFuture(null) : awaitRunningAndLease())
+                .thenCompose(_ -> attemptLeased());
     }
 
     private CompletableFuture<Void> awaitRunningAndLease() {
         return await(running())
-                .thenComposeAsync(ended -> lease(backlogs.findAll()), executor)
+                .thenComposeAsync(_ -> lease(backlogs.findAll()), executor)
                 .thenAccept(this::enqueue);
     }
 
@@ -114,7 +114,7 @@ final class FastForward {
     /** Completes when the attempts have ended, in any way, or when the time is up. */
     private CompletableFuture<Void> await(List<Running> running) {
         return CompletableFuture.allOf(running.stream().map(Running::ended).toArray(CompletableFuture[]::new))
-                .exceptionally(notStored -> null)
+                .exceptionally(_ -> null)
                 .completeOnTimeout(null, maxWait.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRunAsync(() -> leaveUnfinishedToDispatcher(running), executor);
     }
@@ -149,7 +149,7 @@ final class FastForward {
                 .map(backlog -> new Search(backlog.topicId(), backlog.subscriptionId(), MAX_PUSHES, until))
                 .toList();
         return store.due(searches)
-                .thenCompose(due -> leases.registered().thenApply(registered -> due))
+                .thenCompose(due -> leases.registered().thenApply(_ -> due))
                 .thenCompose(due -> store.lease(due.stream()
                         .filter(push -> !inFlight.contains(push.lease())) // its result needs the lease that it has
                         .map(push -> push.leasedUntil(until + PushLeases.LEASE_MILLIS))
@@ -172,7 +172,7 @@ final class FastForward {
         }
         CompletableFuture<?> done = new CompletableFuture<>();
         executor.execute(() -> step(done, System.nanoTime()));
-        return done.thenCompose(all -> run()); // others may have been published since
+        return done.thenCompose(_ -> run()); // others may have been published since
     }
 
     /**
@@ -190,7 +190,7 @@ final class FastForward {
                 if (first == null) {
                     failures.watch(
                             CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
-                                    .whenComplete((stored, failure) -> done.complete(null)),
+                                    .whenComplete((_, _) -> done.complete(null)),
                             "Cannot store the outcome of a push");
                     settled.clear();
                     return;
@@ -219,7 +219,7 @@ final class FastForward {
                         reserved.stream().map(Reserved::push).toList())
                 .thenComposeAsync(publications -> startAll(reserved, publications), executor)
                 .whenCompleteAsync(
-                        (ended, failure) -> {
+                        (_, failure) -> {
                             if (failure == null) {
                                 step(done, System.nanoTime());
                             } else {
@@ -317,8 +317,7 @@ final class FastForward {
             attemptRunner.report(attempt.push(), result);
             waiting.add(due.again(retry.dueAt(), retry.failures()));
         } else {
-            CompletableFuture<?> stored =
-                    leases.settle(attempt, result).whenComplete((held, failure) -> inFlight.end(attempt));
+            CompletableFuture<?> stored = leases.settle(attempt, result).whenComplete((_, _) -> inFlight.end(attempt));
             if (result.queue() != null) {
                 return stored;
             }

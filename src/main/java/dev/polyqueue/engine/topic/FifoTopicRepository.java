@@ -109,7 +109,7 @@ public class FifoTopicRepository {
                 .param("topicId", topicId)
                 .param("scope", texts(ids, DeduplicationId::scope))
                 .param("deduplication", texts(ids, DeduplicationId::id))
-                .query((row, n) -> original(row))
+                .query((row, _) -> original(row))
                 .list();
     }
 
@@ -139,7 +139,7 @@ public class FifoTopicRepository {
     /** Lists the sequences of all recently used topics, including deleted ones. Queries every shard. */
     List<Sequence> sequences() {
         return jdbc.sql(SEQUENCES)
-                .query((row, n) -> new Sequence(row.getLong("topic_id"), row.getLong("last_sequence")))
+                .query((row, _) -> new Sequence(row.getLong("topic_id"), row.getLong("last_sequence")))
                 .list();
     }
 

@@ -134,7 +134,7 @@ final class InFlightPushes {
             slots.release(permit.host, 1);
         }
         bytesOf(permit.endpoint).release(permit.host, bytes);
-        byEndpoint.computeIfPresent(permit.endpoint.address(), (address, pushes) -> pushes > 1 ? pushes - 1 : null);
+        byEndpoint.computeIfPresent(permit.endpoint.address(), (_, pushes) -> pushes > 1 ? pushes - 1 : null);
     }
 
     private int count(Endpoint endpoint) {
@@ -153,7 +153,7 @@ final class InFlightPushes {
 
     /** Registers the new lease of a push, unless the push has ended. */
     synchronized void renew(PushLease lease) {
-        inProgress.computeIfPresent(Key.of(lease), (key, present) -> present.withLease(lease));
+        inProgress.computeIfPresent(Key.of(lease), (_, present) -> present.withLease(lease));
     }
 
     /** Whether a push is in progress, under this lease or another. */
@@ -183,7 +183,7 @@ final class InFlightPushes {
                 .filter(push -> push.getValue().push().topic().account().equals(account))
                 .map(push -> new Running(
                         push.getKey().subscriptionId(),
-                        awaited.computeIfAbsent(push.getKey(), key -> new CompletableFuture<>())))
+                        awaited.computeIfAbsent(push.getKey(), _ -> new CompletableFuture<>())))
                 .toList();
     }
 

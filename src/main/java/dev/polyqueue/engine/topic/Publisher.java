@@ -109,7 +109,7 @@ public final class Publisher {
                     .filter(subscription -> subscription.wants(draft.tag()))
                     .toList();
             return fanOut(topic, check, List.of(new Entry(draft, wanted)))
-                    .thenApply(fanout -> fanout.publications.get(0));
+                    .thenApply(fanout -> fanout.publications.getFirst());
         });
     }
 
@@ -259,7 +259,7 @@ public final class Publisher {
                 committed = CompletableFuture.failedFuture(failure);
             }
             return committed
-                    .whenComplete((done, failure) -> {
+                    .whenComplete((_, failure) -> {
                         if (failure == null && (sequencing == null || sequencing.isAccepted())) {
                             if (!pushes.isEmpty()) {
                                 backlogs.stored(topic.id());
@@ -270,7 +270,7 @@ public final class Publisher {
                             firstAttempts.forEach(dispatcher::finish);
                         }
                     })
-                    .thenApply(done -> this);
+                    .thenApply(_ -> this);
         }
 
         private CompletableFuture<List<SentMessage>> commit() {
@@ -376,10 +376,7 @@ public final class Publisher {
                 written = memory.tryReserve(bytes).orElseThrow(OverloadedException::new);
             }
             if (topic.isFifo()) {
-                candidates
-                        .get(candidates.size() - 1)
-                        .sequenceWriters()
-                        .add(sequence -> sender.writeSequence(push, message, sequence));
+                candidates.getLast().sequenceWriters().add(sequence -> sender.writeSequence(push, message, sequence));
             }
             int index = queued;
             for (SendRequest request : attemptRunner.sends(push, queue, message, result)) {

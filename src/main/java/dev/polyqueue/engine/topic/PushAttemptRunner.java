@@ -146,7 +146,7 @@ final class PushAttemptRunner {
         if (target.refusedBy() == null) {
             return target;
         }
-        var unused = queues.findCurrent(target.refusedBy().key());
+        var _ = queues.findCurrent(target.refusedBy().key());
         return lookup.get();
     }
 
@@ -200,7 +200,7 @@ final class PushAttemptRunner {
                     ? CompletableFuture.completedFuture(Result.delivered(push))
                     : decide(push, each -> failed(each, refusal));
         }
-        return READY.thenCompose(ready -> pushSender(push).send(push))
+        return READY.thenCompose(_ -> pushSender(push).send(push))
                 .exceptionally(failure -> {
                     failureLog.log(
                             failure,
@@ -297,7 +297,7 @@ final class PushAttemptRunner {
                             : store.end(attempt.lease()));
         }
         Executor executor = result.outcome() == Outcome.DEAD_LETTERED ? lookups : Runnable::run;
-        return READY.thenComposeAsync(ready -> messages.onCurrentQueue(() -> endIn(queue, attempt, result)), executor)
+        return READY.thenComposeAsync(_ -> messages.onCurrentQueue(() -> endIn(queue, attempt, result)), executor)
                 .exceptionallyCompose(failure -> {
                     // The subscriber is not at fault, so no retry is used up. If the commit did succeed, the lease is
                     // gone and this changes nothing.

@@ -66,13 +66,12 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
 
         List<Boolean> applied = new ArrayList<>(changes.size());
         for (PushChange change : changes) { // if two changes have the same lease, only one is applied
-            if (change instanceof End end) {
-                applied.add(ended.remove(end.lease()));
-            } else if (change instanceof Postpone postpone) {
-                applied.add(postponed.remove(postpone.lease()));
-            } else {
-                applied.add(!((Add) change).isRefused());
-            }
+            applied.add(
+                    switch (change) {
+                        case End end -> ended.remove(end.lease());
+                        case Postpone postpone -> postponed.remove(postpone.lease());
+                        case Add add -> !add.isRefused();
+                    });
         }
         return applied;
     }

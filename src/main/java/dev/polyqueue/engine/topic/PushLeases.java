@@ -80,7 +80,7 @@ final class PushLeases {
                 .settle(current, result)
                 .thenCompose(settled -> settled
                         ? CompletableFuture.completedFuture(true)
-                        : registered().thenCompose(registered -> settleIfRenewed(current, result)));
+                        : registered().thenCompose(_ -> settleIfRenewed(current, result)));
     }
 
     private CompletableFuture<Boolean> settleIfRenewed(InFlightPush refused, Result result) {

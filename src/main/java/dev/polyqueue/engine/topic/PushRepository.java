@@ -231,7 +231,7 @@ class PushRepository {
     private void insert(QueuePartition<Add> part) {
         List<Add> adds = part.rows();
         List<Long> topicIds = adds.stream()
-                .flatMap(add -> add.publications().stream().map(publication -> add.topicId()))
+                .flatMap(add -> add.publications().stream().map(_ -> add.topicId()))
                 .toList();
         List<Publication> all =
                 adds.stream().flatMap(add -> add.publications().stream()).toList();
@@ -258,14 +258,14 @@ class PushRepository {
 
     /** The IDs of all topics. */
     List<Long> topics() {
-        return jdbc.sql(TOPICS).query((row, n) -> row.getLong("id")).list();
+        return jdbc.sql(TOPICS).query((row, _) -> row.getLong("id")).list();
     }
 
     /** The versions of those of the topics that still exist. */
     Set<TopicVersion> topicVersions(Set<Long> ids) {
         return jdbc.sql(TOPIC_VERSIONS)
                 .param("id", longs(ids, Long::longValue))
-                .query((row, n) -> new TopicVersion(row.getLong("id"), row.getLong("version")))
+                .query((row, _) -> new TopicVersion(row.getLong("id"), row.getLong("version")))
                 .set();
     }
 
@@ -273,13 +273,13 @@ class PushRepository {
     Optional<Long> nextTopicWithPushes(long afterTopicId) {
         return jdbc.sql(NEXT_TOPIC)
                 .param("after", afterTopicId)
-                .query((row, n) -> row.getLong("topic_id"))
+                .query((row, _) -> row.getLong("topic_id"))
                 .optional();
     }
 
     List<Backlog> backlogs(Shard<Long> topics) {
         return topics.sql(jdbc, BACKLOGS)
-                .query((row, n) ->
+                .query((row, _) ->
                         new Backlog(row.getLong("topic_id"), row.getLong("subscription_id"), row.getLong("due_at")))
                 .list();
     }
@@ -292,7 +292,7 @@ class PushRepository {
                         .param("subscriptionId", longs(shard.rows(), Search::subscriptionId))
                         .param("limit", ints(shard.rows(), Search::limit))
                         .param("now", longs(shard.rows(), Search::now))
-                        .query((row, n) -> new DuePush(
+                        .query((row, _) -> new DuePush(
                                 leaseOf(row),
                                 row.getLong("due_at"),
                                 new FailureCounts(
@@ -322,7 +322,7 @@ class PushRepository {
     /** Reads the pushes' messages, each only once, and returns them by ID. */
     Map<Long, Publication> read(List<DuePush> pushes) {
         return byTopic(publicationsOf(pushes.stream().map(DuePush::lease)), PublicationKey::topicId)
-                .flatMap(shard -> withPublications(READ, shard).query((row, n) -> publication(row)).list().stream())
+                .flatMap(shard -> withPublications(READ, shard).query((row, _) -> publication(row)).list().stream())
                 .collect(Collectors.toMap(Publication::id, publication -> publication));
     }
 
@@ -368,7 +368,7 @@ class PushRepository {
                 .param("topicId", topicId)
                 .param("subscriptionId", subscriptionId)
                 .param("limit", MAX_PER_STEP)
-                .query((row, n) -> leaseOf(row))
+                .query((row, _) -> leaseOf(row))
                 .list();
         return deleteFinishedPublications(discarded).size();
     }
@@ -378,7 +378,7 @@ class PushRepository {
                 .param("subscriptionId", longs(subscriptionIds, Long::longValue))
                 .param("topicId", topicId)
                 .param("limit", WaitingPushes.MAX_COUNTED)
-                .query((row, n) -> new WaitingPushes(
+                .query((row, _) -> new WaitingPushes(
                         row.getLong("id"), row.getInt("pushes"), row.getInt("failures"), row.getLong("due_at")))
                 .list();
     }
@@ -394,7 +394,7 @@ class PushRepository {
     /** Deletes the messages of the ended pushes, unless they have other pushes left. Returns its argument. */
     private List<PushLease> deleteFinishedPublications(List<PushLease> ended) {
         byTopic(publicationsOf(ended.stream()), PublicationKey::topicId).forEach(shard -> {
-            withPublications(LOCK_PUBLICATIONS, shard).query(row -> {});
+            withPublications(LOCK_PUBLICATIONS, shard).query(_ -> {});
             withPublications(DELETE_PUBLICATIONS, shard).update();
         });
         return ended;
@@ -418,7 +418,7 @@ class PushRepository {
     }
 
     private static Stream<PushLease> leases(StatementSpec statement) {
-        return statement.query((row, n) -> leaseOf(row)).list().stream();
+        return statement.query((row, _) -> leaseOf(row)).list().stream();
     }
 
     private static StatementSpec withLeases(StatementSpec statement, List<PushLease> leases) {

@@ -60,8 +60,7 @@ class PushService implements MeterBinder, AutoCloseable {
         this.repository = repository;
         this.service = service;
         this.messages = messages;
-        this.batches =
-                new BatchExecutor<>("push", 1, topicId -> 0, timeouts, distribution::isReachable, service::execute);
+        this.batches = new BatchExecutor<>("push", 1, _ -> 0, timeouts, distribution::isReachable, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
         this.clockGuard = clockGuard;
@@ -96,7 +95,7 @@ class PushService implements MeterBinder, AutoCloseable {
                 wanted -> {
                     List<DuePush> found = repository.due(wanted);
                     if (!found.isEmpty()) {
-                        clockGuard.hold(account -> true); // an attempt discards a message that has expired
+                        clockGuard.hold(_ -> true); // an attempt discards a message that has expired
                     }
                     return found;
                 },

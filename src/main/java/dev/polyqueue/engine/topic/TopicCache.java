@@ -64,7 +64,7 @@ public class TopicCache {
             this(
                     builder()
                             .maximumWeight(DefinitionWeights.MAX_CACHED)
-                            .weigher((Long id, Copy copy) -> copy.weight())
+                            .weigher((Long _, Copy copy) -> copy.weight())
                             .build(),
                     builder().build());
         }

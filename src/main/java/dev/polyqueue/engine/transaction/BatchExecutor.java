@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -59,7 +60,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
     private final Lock lock = new ReentrantLock();
 
     /** The waiting jobs of the keys that are set aside, in the order in which the keys get their turn. */
-    private final Map<Long, Deque<J>> setAside = new LinkedHashMap<>();
+    private final SequencedMap<Long, Deque<J>> setAside = new LinkedHashMap<>();
 
     /** Each key's latest job that a writer has not finished. New jobs follow it, whichever writer is preferred now. */
     private final Map<Long, J> latest = new HashMap<>();
@@ -163,8 +164,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         Worker(String name) {
             this.statistics = new BatchStatistics(name, () -> locked(this::waitingJobs), this::stalledNanos);
-            this.thread = new Thread(this::work, name);
-            thread.setDaemon(true);
+            this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
         }
 
         /** The queues of its waiting jobs. This and the next four methods require the lock. */
@@ -201,7 +201,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
                 while (!closed) {
                     run(awaitBatch());
                 }
-            } catch (InterruptedException stop) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             List<J> left = new ArrayList<>();
@@ -380,7 +380,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         @Override
         void add(J job) {
-            setAside.computeIfAbsent(job.key(), key -> new ArrayDeque<>()).add(job);
+            setAside.computeIfAbsent(job.key(), _ -> new ArrayDeque<>()).add(job);
             hasWork.signal();
         }
 
@@ -395,7 +395,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             if (setAside.isEmpty()) {
                 return null;
             }
-            Deque<J> queue = setAside.values().iterator().next();
+            Deque<J> queue = setAside.sequencedValues().getFirst();
             // The keys share the lock timeout, so that each gets its turn soon, however many are locked.
             return new Batch<>(
                     queue.element().mustRunAlone ? List.of(queue.remove()) : take(queue),
@@ -404,7 +404,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         @Override
         void finish(Batch<J> batch, List<J> again, boolean lockConflict) {
-            long key = batch.jobs().get(0).key();
+            long key = batch.jobs().getFirst().key();
             Deque<J> queue = Objects.requireNonNull(setAside.remove(key));
             for (int i = again.size() - 1; i >= 0; i--) {
                 again.get(i).mustRunAlone |= !lockConflict;

@@ -61,14 +61,14 @@ final class BatchStatistics implements MeterBinder {
     }
 
     private void gauge(MeterRegistry registry, String name, String description, DoubleSupplier value) {
-        Gauge.builder("polyqueue.batch." + name, this, self -> value.getAsDouble())
+        Gauge.builder("polyqueue.batch." + name, this, _ -> value.getAsDouble())
                 .description(description)
                 .tag("executor", executor)
                 .register(registry);
     }
 
     private void counter(MeterRegistry registry, String name, String description, DoubleSupplier sum) {
-        FunctionCounter.builder("polyqueue.batch." + name, this, self -> sum.getAsDouble())
+        FunctionCounter.builder("polyqueue.batch." + name, this, _ -> sum.getAsDouble())
                 .description(description)
                 .tag("executor", executor)
                 .register(registry);

@@ -46,7 +46,7 @@ public final class CachedCopies {
                         throw failure;
                     }
                 });
-            } catch (OutdatedException outdated) {
+            } catch (OutdatedException _) {
                 // the copy has been evicted, so the next attempt reads the database
             }
         }

@@ -43,8 +43,7 @@ public final class DefinitionCache<K, V> {
 
     /** Reads a value, even if one is cached, and caches it. */
     public Optional<V> load(K key, Supplier<Optional<V>> reader) {
-        return loadAll(value -> key, () -> reader.get().stream().toList()).stream()
-                .findFirst();
+        return loadAll(_ -> key, () -> reader.get().stream().toList()).stream().findFirst();
     }
 
     /** Like {@link #load}, for several values. */

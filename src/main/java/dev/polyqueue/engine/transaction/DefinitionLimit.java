@@ -20,7 +20,7 @@ public final class DefinitionLimit {
 
     private final DefinitionSizeRepository sizes;
     private final long bytes;
-    private final ThreadLocal<Boolean> exempt = ThreadLocal.withInitial(() -> false);
+    private final ScopedValue<Boolean> exempt = ScopedValue.newInstance();
 
     public DefinitionLimit(DefinitionSizeRepository sizes, long bytes) {
         this.sizes = sizes;
@@ -33,7 +33,7 @@ public final class DefinitionLimit {
      * @throws DefinitionLimitException which must roll the transaction back
      */
     public void check() {
-        if (exempt.get()) {
+        if (exempt.isBound()) {
             return;
         }
         boolean isDue = !CHECKED.isBound() || CHECKED.get().incrementAndGet() % CHANGES_PER_EARLY_CHECK == 0;
@@ -59,13 +59,7 @@ public final class DefinitionLimit {
 
     /** Lets this thread's changes exceed the limit. Only for the operator's own files, which no caller can enlarge. */
     public void exempting(Runnable changes) {
-        boolean before = exempt.get();
-        exempt.set(true);
-        try {
-            changes.run();
-        } finally {
-            exempt.set(before);
-        }
+        ScopedValue.where(exempt, true).run(changes);
     }
 
     /**

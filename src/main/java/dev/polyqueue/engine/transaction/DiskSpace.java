@@ -5,7 +5,7 @@ package dev.polyqueue.engine.transaction;
 public interface DiskSpace {
 
     /** For an external database, whose disk this server cannot see. PostgreSQL's own error then refuses a send. */
-    DiskSpace UNKNOWN = bytes -> {};
+    DiskSpace UNKNOWN = _ -> {};
 
     /**
      * Checks that there is room for new data. Call it in the transaction that stores the data.

@@ -47,7 +47,7 @@ public final class FailureLog {
 
     /** Like {@link #log}, for a future whose failure nobody would see. */
     public void watch(CompletionStage<?> future, String format, Object... arguments) {
-        var unused = future.whenComplete((result, failure) -> {
+        var _ = future.whenComplete((_, failure) -> {
             if (failure != null) {
                 log(failure, format, arguments);
             }

@@ -31,7 +31,7 @@ public final class TransactionRunner {
 
     /** Runs statements in one transaction. */
     public <T> T call(Supplier<T> statements) {
-        Supplier<T> transaction = () -> Objects.requireNonNull(template.execute(status -> statements.get()));
+        Supplier<T> transaction = () -> Objects.requireNonNull(template.execute(_ -> statements.get()));
         return TransactionSynchronizationManager.isActualTransactionActive()
                 ? transaction.get()
                 : retry.call(transaction);

@@ -62,7 +62,7 @@ class DeletedResourceRepository {
     List<String> lastStates(DeletedResourceListing listing, List<String> ids) {
         return select("last_state", " AND id IN (:ids)", listing.account(), listing.kind(), listing.deletedAfter())
                 .param("ids", ids)
-                .query((row, n) -> row.getString("last_state"))
+                .query((row, _) -> row.getString("last_state"))
                 .list();
     }
 
@@ -87,7 +87,7 @@ class DeletedResourceRepository {
         return select(columns, rest.toString(), listing.account(), listing.kind(), listing.deletedAfter())
                 .params(values)
                 .param("limit", listing.limit())
-                .query((row, n) -> {
+                .query((row, _) -> {
                     String name = new String(row.getBytes("name"), StandardCharsets.UTF_8);
                     String position = listing.byName() ? name : row.getString("created_at");
                     return new Entry(name, new Position(position, row.getString("id")));

@@ -67,7 +67,7 @@ record PartialFile(Path path, FileChannel channel) implements AutoCloseable {
                 Files.delete(file);
                 log.info("Deleted {}, which an interrupted backup had left", file);
             }
-        } catch (IOException | OverlappingFileLockException e) {
+        } catch (IOException | OverlappingFileLockException _) {
             log.warn("{} is another backup's unfinished file. Delete it unless that is still running", file);
         }
     }

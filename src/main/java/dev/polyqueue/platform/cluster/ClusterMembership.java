@@ -65,7 +65,7 @@ class ClusterMembership {
         new SecureRandom().nextBytes(secret);
         jdbc.sql(CREATE).param(secret).update();
         return jdbc.sql(JOIN)
-                .query((row, n) -> new Member(row.getInt("last_server_number"), row.getBytes("receipt_secret")))
+                .query((row, _) -> new Member(row.getInt("last_server_number"), row.getBytes("receipt_secret")))
                 .single();
     }
 

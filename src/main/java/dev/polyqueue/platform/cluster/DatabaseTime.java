@@ -41,7 +41,7 @@ class DatabaseTime implements ReferenceTime {
     @Override
     public Reading read() {
         return jdbc.sql(READ)
-                .query((row, n) -> new Reading(
+                .query((row, _) -> new Reading(
                         row.getLong("now_millis"),
                         new Lead(row.getLong("since"), row.getLong("millis")),
                         row.getBoolean("written_since") || distribution.citus()))

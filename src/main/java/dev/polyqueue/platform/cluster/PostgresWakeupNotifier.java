@@ -112,8 +112,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
     }
 
     private void start(String name, Loop loop) {
-        Thread thread = new Thread(() -> keepRunning(loop), name);
-        thread.setDaemon(true);
+        Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(() -> keepRunning(loop));
         threads.add(thread);
         thread.start();
     }
@@ -132,7 +131,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -144,9 +143,9 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
             List<Long> ids = take();
             if (!ids.isEmpty()) {
                 String notice = ids.stream().map(String::valueOf).collect(Collectors.joining(",", sender + ":", ""));
-                transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
+                transactions.executeWithoutResult(_ -> jdbc.sql("SELECT pg_notify(?, ?)")
                         .params(channel, notice)
-                        .query(row -> {}));
+                        .query(_ -> {}));
             }
             TimeUnit.MILLISECONDS.sleep(THROTTLE_MILLIS);
         }

@@ -58,7 +58,7 @@ class SequenceService {
     /** Raises each sequence that would return an ID again, and logs it. */
     @Transactional
     void raiseAboveIdsInUse() {
-        jdbc.sql(LOCK).query(row -> {});
+        jdbc.sql(LOCK).query(_ -> {});
         raise("queue_number", HIGHEST_QUEUE_ID);
         raise("consumer_group_number", HIGHEST_CONSUMER_GROUP_ID);
         raise("topic_number", distribution.citus() ? HIGHEST_TOPIC_ID_ON_CITUS : HIGHEST_TOPIC_ID);

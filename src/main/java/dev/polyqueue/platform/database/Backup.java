@@ -143,7 +143,7 @@ final class Backup {
     }
 
     private void requireStoppedServers(String serverName) {
-        jdbc.sql(WAIT_FOR_SERVERS).query(row -> {});
+        jdbc.sql(WAIT_FOR_SERVERS).query(_ -> {});
         if (jdbc.sql(HAS_SERVERS).param(serverName).query(Boolean.class).single()) {
             throw new BackupException("Citus has no snapshot across nodes, so a backup would not be consistent while"
                     + " servers are running. Stop them, or see \"Back up and restore\" in docs/operations/scaling.md.");

@@ -111,7 +111,7 @@ final class BundledDiskSpace implements DiskSpace {
             jdbc.sql(VACUUM).update();
             jdbc.sql("CHECKPOINT").update();
             recordReclaimed(jdbc.sql(REUSABLE_BYTES)
-                    .query((row, n) -> row.getLong("reusable"))
+                    .query((row, _) -> row.getLong("reusable"))
                     .single());
         } catch (SQLException | DataAccessException e) {
             failures.log(e, "Cannot reclaim disk space");

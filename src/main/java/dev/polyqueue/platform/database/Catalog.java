@@ -68,7 +68,7 @@ record Catalog(JdbcClient jdbc, String schema, String history) {
     private List<Table> allTables() {
         return jdbc.sql(TABLES)
                 .param(schema)
-                .query((row, n) -> new Table(row.getString("relname"), List.of((String[])
+                .query((row, _) -> new Table(row.getString("relname"), List.of((String[])
                         row.getArray("columns").getArray())))
                 .list();
     }
@@ -90,14 +90,14 @@ record Catalog(JdbcClient jdbc, String schema, String history) {
     private List<String> names(String query, String parameter) {
         return jdbc.sql(query)
                 .param(parameter)
-                .query((row, n) -> row.getString(1))
+                .query((row, _) -> row.getString(1))
                 .list();
     }
 
     List<ForeignKey> foreignKeys() {
         return jdbc.sql(FOREIGN_KEYS)
                 .param(schema)
-                .query((row, n) ->
+                .query((row, _) ->
                         new ForeignKey(row.getString("relname"), row.getString("conname"), row.getString("definition")))
                 .list();
     }

@@ -90,7 +90,8 @@ class CitusWorkerMonitor {
         }
         if (!failed.isEmpty()) {
             status.workerFailed(
-                    Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
+                    Outage.WORKER_UNREACHABLE,
+                    new SQLException(failed.getFirst().result()));
         }
     }
 
@@ -115,7 +116,7 @@ class CitusWorkerMonitor {
         List<Answer> failed = unreachable;
         if (!failed.isEmpty()) {
             throw new IllegalStateException(new SQLException(
-                    "connection to the remote node " + failed.get(0).worker() + " failed"));
+                    "connection to the remote node " + failed.getFirst().worker() + " failed"));
         }
         maintenance.tryToStoreOnEachNode();
     }

@@ -71,7 +71,7 @@ class DatabaseConfiguration {
                     }
                     maintenance.getObject().tryToStore();
                 },
-                new DatabaseStatus(outage -> workers.getObject().tryWorkers(), null, System::nanoTime),
+                new DatabaseStatus(_ -> workers.getObject().tryWorkers(), null, System::nanoTime),
                 System::nanoTime);
     }
 

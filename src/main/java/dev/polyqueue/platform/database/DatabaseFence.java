@@ -30,7 +30,7 @@ final class DatabaseFence {
     /** One transaction's check of the identity that it has read. */
     @FunctionalInterface
     interface Check {
-        Check NONE = identity -> {};
+        Check NONE = _ -> {};
 
         /** @throws SQLException if the transaction must roll back */
         void verify(@Nullable String identity) throws SQLException;

@@ -73,9 +73,9 @@ final class DatabaseHealth implements HealthIndicator {
             return true;
         } catch (ExecutionException failure) {
             return Outage.of(failure) == Outage.DISK_FULL;
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             return false;
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

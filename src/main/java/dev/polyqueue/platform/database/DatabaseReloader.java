@@ -106,8 +106,7 @@ class DatabaseReloader implements SmartInitializingSingleton {
     }
 
     private void reloadAfter(Duration pause) {
-        var unused =
-                scheduler.schedule(this::reload, scheduler.getClock().instant().plus(pause));
+        var _ = scheduler.schedule(this::reload, scheduler.getClock().instant().plus(pause));
     }
 
     private void reload() {
@@ -158,7 +157,7 @@ class DatabaseReloader implements SmartInitializingSingleton {
 
     private List<Table> tables() {
         return jdbc.sql(TABLES)
-                .query((row, n) -> new Table(row.getString("relname"), row.getInt("keys")))
+                .query((row, _) -> new Table(row.getString("relname"), row.getInt("keys")))
                 .list();
     }
 }

@@ -32,7 +32,8 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private final DatabaseSource source;
     private final List<String> nodes;
     private final CompletableFuture<Database> ready = new CompletableFuture<>();
-    private final Thread thread = new Thread(this::run, "database-start");
+    private final Thread thread =
+            Thread.ofPlatform().name("database-start").daemon().unstarted(this::run);
     private volatile boolean sharesSessions;
     private volatile boolean hasCitus;
     private volatile int version;
@@ -42,7 +43,6 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     DatabaseStart(DatabaseSource source, List<String> nodes) {
         this.nodes = nodes;
         this.source = source;
-        thread.setDaemon(true);
     }
 
     DatabaseStart start() {
@@ -71,7 +71,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     @Override
     public void close() {
         thread.interrupt();
-        ready.handle((database, failure) -> database).join(); // a database that is still starting must be stopped too
+        ready.handle((database, _) -> database).join(); // a database that is still starting must be stopped too
         source.close();
     }
 

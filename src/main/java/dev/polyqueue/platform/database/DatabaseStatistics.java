@@ -133,7 +133,7 @@ public class DatabaseStatistics {
     public List<Server> servers() {
         return jdbc.sql(SERVERS)
                 .param("listener", listenerName)
-                .query((row, n) -> new Server(row.getString("address"), row.getLong("since")))
+                .query((row, _) -> new Server(row.getString("address"), row.getLong("since")))
                 .list();
     }
 

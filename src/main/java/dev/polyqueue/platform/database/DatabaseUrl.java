@@ -119,7 +119,7 @@ final class DatabaseUrl {
     static String decode(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL is not properly escaped. Write % as %25.");
         }
     }

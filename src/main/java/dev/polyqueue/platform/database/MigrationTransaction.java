@@ -55,10 +55,10 @@ final class MigrationTransaction {
         connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
         DataSource dataSource = new SingleConnectionDataSource(connection, true);
         JdbcClient jdbc = JdbcClient.create(dataSource);
-        new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(status -> {
+        new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(_ -> {
             jdbc.sql(String.format(Locale.ROOT, BEGIN, timeout.toMillis(), citus ? ON_CITUS : ""))
                     .update();
-            jdbc.sql(NO_TRANSACTION_TIMEOUT).query(row -> {});
+            jdbc.sql(NO_TRANSACTION_TIMEOUT).query(_ -> {});
             migration.accept(new SingleConnectionDataSource(withoutCommits(connection), true));
             jdbc.sql(END).update();
         });
@@ -68,7 +68,7 @@ final class MigrationTransaction {
         return (Connection) Proxy.newProxyInstance(
                 MigrationTransaction.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                (proxy, method, arguments) -> IGNORED_CALLS.contains(method.getName())
+                (_, method, arguments) -> IGNORED_CALLS.contains(method.getName())
                         ? null
                         : AopUtils.invokeJoinpointUsingReflection(connection, method, arguments));
     }

@@ -69,7 +69,7 @@ public final class PasswordFile implements AuthenticationPlugin {
                 throw unusable(path, "is empty");
             }
             return password;
-        } catch (NotUnicodeException notUnicode) {
+        } catch (NotUnicodeException _) {
             throw unusable(path, NotUnicodeException.REASON);
         } catch (IOException | InvalidPathException e) {
             throw unusable(path, "cannot be read (" + e.getClass().getSimpleName() + ")");

@@ -70,7 +70,7 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         List<String> hosts = start.getObject().nodes();
         List<DataSource> nodes = IntStream.range(0, hosts.size())
                 .mapToObj(node -> supervise(
-                        nodePool(pool, node), database.at(hosts.get(node)), true, (outage, e) -> failOver(node, e)))
+                        nodePool(pool, node), database.at(hosts.get(node)), true, (_, e) -> failOver(node, e)))
                 .toList();
         DataSource coordinator = supervise(pool, database, false, status.getObject()::failed);
         return nodes.isEmpty() ? coordinator : routing(coordinator, nodes, affinity.getObject());

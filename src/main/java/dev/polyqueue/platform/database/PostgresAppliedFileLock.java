@@ -37,7 +37,7 @@ class PostgresAppliedFileLock implements AppliedFileLock {
                     .sql(TRY_LOCK)
                     .param("key", LOCK_KEY)
                     .param("timeout", Long.toString(timeout.toMillis()))
-                    .query((row, n) -> row.getBoolean("locked"))
+                    .query((row, _) -> row.getBoolean("locked"))
                     .single();
             if (locked) {
                 work.run();

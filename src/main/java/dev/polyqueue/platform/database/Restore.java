@@ -139,7 +139,7 @@ final class Restore {
             catalog.jdbc()
                     .sql("SELECT setval(?::regclass, ?)")
                     .params(catalog.qualified(name), last)
-                    .query(row -> {});
+                    .query(_ -> {});
         }
     }
 

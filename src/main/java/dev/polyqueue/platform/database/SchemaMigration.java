@@ -198,7 +198,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     /** Keeps others from migrating the schema until the transaction ends. */
     static void lock(JdbcClient jdbc, String schema) {
-        jdbc.sql(LOCK).param(schema).query(row -> {});
+        jdbc.sql(LOCK).param(schema).query(_ -> {});
     }
 
     /**
@@ -271,7 +271,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         List<String> tables = jdbc.sql(TABLES)
                 .param("schema", schema)
                 .param("history", history)
-                .query((row, n) -> row.getString("relname"))
+                .query((row, _) -> row.getString("relname"))
                 .list();
         if (!tables.isEmpty()) {
             throw new DatabaseSetupException("The schema " + quoted(schema) + " of the database " + database

@@ -47,7 +47,7 @@ record SchemaVersion(MigrationVersion own, String history) {
     private List<MigrationVersion> applied(JdbcClient jdbc) {
         return exists(jdbc, history)
                 ? jdbc.sql(APPLIED.formatted(history))
-                        .query((row, n) -> MigrationVersion.fromVersion(row.getString("version")))
+                        .query((row, _) -> MigrationVersion.fromVersion(row.getString("version")))
                         .list()
                 : List.of();
     }
@@ -56,7 +56,7 @@ record SchemaVersion(MigrationVersion own, String history) {
         return exists(jdbc, "schema_compatibility")
                 && jdbc.sql(OLDEST_COMPATIBLE)
                         .param(migration.getVersion())
-                        .query((row, n) -> MigrationVersion.fromVersion(row.getString(1)))
+                        .query((row, _) -> MigrationVersion.fromVersion(row.getString(1)))
                         .optional()
                         .filter(oldest -> oldest.compareTo(own) <= 0)
                         .isPresent();

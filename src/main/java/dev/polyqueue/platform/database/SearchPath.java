@@ -27,7 +27,7 @@ record SearchPath(String setting, @Nullable String current) {
 
     static SearchPath of(JdbcClient jdbc) {
         return jdbc.sql("SELECT current_setting('search_path') AS setting, current_schema() AS current")
-                .query((row, n) -> new SearchPath(row.getString("setting"), row.getString("current")))
+                .query((row, _) -> new SearchPath(row.getString("setting"), row.getString("current")))
                 .single();
     }
 

@@ -90,7 +90,7 @@ final class SupervisedConnection implements InvocationHandler {
     void abort() {
         try {
             target.abort(Runnable::run);
-        } catch (SQLException closed) {
+        } catch (SQLException _) {
             // The call has ended meanwhile.
         }
     }

@@ -108,7 +108,7 @@ public abstract class ApiCall {
         if (notes.queueName() == null) {
             try {
                 notes.recordQueueName(findQueueName());
-            } catch (RuntimeException unreadable) {
+            } catch (RuntimeException _) {
                 return null;
             }
         }

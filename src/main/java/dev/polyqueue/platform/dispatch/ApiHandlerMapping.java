@@ -63,7 +63,7 @@ public class ApiHandlerMapping extends RequestMappingHandlerMapping {
             @SuppressWarnings("unchecked")
             Map<String, String> variables =
                     (Map<String, String>) request.getAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE);
-            String action = actions.computeIfAbsent(handler.getMethod(), method -> actionOf(handler));
+            String action = actions.computeIfAbsent(handler.getMethod(), _ -> actionOf(handler));
             call.select(handler, action, Objects.requireNonNullElse(variables, Map.of()));
         }
     }

@@ -44,7 +44,7 @@ public final class ApiResponder {
             Class<?> type = Objects.requireNonNull(context.getType(controller));
             Api api = Objects.requireNonNull(context.findAnnotationOnBean(controller, ApiController.class))
                     .value();
-            advices.computeIfAbsent(api, missing -> ApiAdvice.of(type, all));
+            advices.computeIfAbsent(api, _ -> ApiAdvice.of(type, all));
         }
     }
 

@@ -33,27 +33,18 @@ final class ResultSize {
 
     /** @param value a tree of records, collections and maps. Any other value counts as its text */
     static long of(@Nullable Object value) {
-        if (value == null) {
-            return 0;
-        }
-        if (value instanceof HttpEntity<?> entity) {
-            return of(entity.getBody());
-        }
-        if (value instanceof byte[] bytes) {
-            return bytes.length;
-        }
-        if (value instanceof Collection<?> items) {
-            return items.stream().mapToLong(ResultSize::of).sum();
-        }
-        if (value instanceof Map<?, ?> map) {
-            return of(map.keySet()) + of(map.values());
-        }
-        if (value instanceof Record) {
-            return MARKUP_BYTES
-                    + ACCESSORS.get(value.getClass()).stream()
-                            .mapToLong(accessor -> of(ReflectionUtils.invokeMethod(accessor, value)))
-                            .sum();
-        }
-        return MARKUP_BYTES + MemoryBudget.escapedBytes(value.toString().getBytes(StandardCharsets.UTF_8));
+        return switch (value) {
+            case null -> 0;
+            case HttpEntity<?> entity -> of(entity.getBody());
+            case byte[] bytes -> bytes.length;
+            case Collection<?> items -> items.stream().mapToLong(ResultSize::of).sum();
+            case Map<?, ?> map -> of(map.keySet()) + of(map.values());
+            case Record _ ->
+                MARKUP_BYTES
+                        + ACCESSORS.get(value.getClass()).stream()
+                                .mapToLong(accessor -> of(ReflectionUtils.invokeMethod(accessor, value)))
+                                .sum();
+            default -> MARKUP_BYTES + MemoryBudget.escapedBytes(value.toString().getBytes(StandardCharsets.UTF_8));
+        };
     }
 }

@@ -18,7 +18,7 @@ final class SelectedHandlerMapping implements HandlerMapping, PriorityOrdered {
     private final HttpRequestHandler noSuchOperation;
 
     SelectedHandlerMapping(ApiResponder responder) {
-        this.noSuchOperation = (request, response) -> {
+        this.noSuchOperation = (request, _) -> {
             ApiCall call = Objects.requireNonNull(ApiCall.find(request));
             responder.fail(call, call.noSuchOperation());
         };

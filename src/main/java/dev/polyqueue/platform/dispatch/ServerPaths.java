@@ -10,7 +10,7 @@ final class ServerPaths {
             List.of("/console/", "/_polyqueue/", "/swagger-ui/", "/openapi/", "/v3/api-docs/");
 
     /** Claims nothing. It marks the position among the detectors at which {@link ApiRouter} checks for these paths. */
-    static final ApiDetector DETECTOR = request -> null;
+    static final ApiDetector DETECTOR = _ -> null;
 
     private ServerPaths() {}
 

@@ -57,7 +57,7 @@ final class UnreadableRequestFilter extends HttpFilter {
             return parameters.noneMatch(value -> value.indexOf('\0') >= 0) // PostgreSQL accepts no such text
                     && path.elements().stream().noneMatch(UnreadableRequestFilter::isRelative)
                     && (contentType == null || MediaType.parseMediaType(contentType) != null);
-        } catch (RuntimeException invalid) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

@@ -64,9 +64,7 @@ final class AllowedHosts {
     AllowedHosts(List<String> names, @Nullable String sqsDomain) {
         this.sqsDomain = sqsDomain;
         this.names = names.stream().map(AllowedHosts::checked).toList();
-        Thread lookup = new Thread(() -> ownNames.complete(findOwnNames()), "own-names");
-        lookup.setDaemon(true);
-        lookup.start();
+        Thread.ofPlatform().name("own-names").daemon().start(() -> ownNames.complete(findOwnNames()));
     }
 
     private static String checked(String name) {
@@ -84,7 +82,7 @@ final class AllowedHosts {
         try {
             InetAddress self = InetAddress.getLocalHost();
             return Set.copyOf(List.of(lower(self.getHostName()), lower(self.getCanonicalHostName())));
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException _) {
             return Set.of();
         }
     }

@@ -80,7 +80,7 @@ final class BodyBuffer {
      * Reserves all memory for a large body at once. Otherwise concurrent requests could each get a part, and all fail.
      */
     private void grow() {
-        long capacity = Math.min(Math.max(FIRST_BYTES, 4L * bytes.length), ApiRequest.MAX_BODY_BYTES + minRoom);
+        long capacity = Math.clamp(4L * bytes.length, FIRST_BYTES, ApiRequest.MAX_BODY_BYTES + minRoom);
         if (contentLength >= 0 && (capacity > contentLength || (capacity > SMALL_BYTES && filter == null))) {
             capacity = contentLength;
         }

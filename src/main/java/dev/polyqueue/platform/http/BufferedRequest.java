@@ -122,7 +122,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
             String value = parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8);
             all.compute(
                     URLDecoder.decode(parts[0], StandardCharsets.UTF_8),
-                    (name, values) -> StringUtils.addStringToArray(values, value));
+                    (_, values) -> StringUtils.addStringToArray(values, value));
         }
         return all;
     }

@@ -38,7 +38,7 @@ public final class CallerAddress {
         try {
             return InetAddress.ofLiteral(withPort.matches() ? withPort.group(1) : reported)
                     .getHostAddress();
-        } catch (IllegalArgumentException notAnAddress) {
+        } catch (IllegalArgumentException _) {
             return "unknown";
         }
     }

@@ -29,7 +29,7 @@ record ConnectionLimits(int connections) {
         long history = settings.hasTestTools() ? settings.historyBytes() : 0;
         long free = heap - BASE_BYTES - settings.memoryBudgetBytes() - history;
         long each = REQUEST_BYTES + headers.toBytes() + (tls ? TLS_BYTES : 0);
-        return new ConnectionLimits((int) Math.max(MIN_CONNECTIONS, Math.min(free / each, MAX_CONNECTIONS)));
+        return new ConnectionLimits(Math.clamp(free / each, MIN_CONNECTIONS, MAX_CONNECTIONS));
     }
 
     /** The limit for long polls, which must leave connections for the senders. */

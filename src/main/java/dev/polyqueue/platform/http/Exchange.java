@@ -183,8 +183,8 @@ public final class Exchange implements AsyncListener {
         }
         watchForHangUp();
         // The completing thread serves many requests, and must not render them
-        pending.whenComplete((value, failure) -> {
-            boolean willRespond = resume(context, resumed -> {
+        pending.whenComplete((_, failure) -> {
+            boolean willRespond = resume(context, _ -> {
                 waited = true;
                 write();
             });
@@ -222,7 +222,7 @@ public final class Exchange implements AsyncListener {
         if (watched != null && !hungUp) {
             try {
                 hungUp = watched.available() > 0;
-            } catch (IOException broken) {
+            } catch (IOException _) {
                 hungUp = true;
             }
         }
@@ -236,7 +236,7 @@ public final class Exchange implements AsyncListener {
                 watchForHangUp(); // again, because a dispatch removes the listener
             }
             return !isConnected();
-        } catch (IOException broken) {
+        } catch (IOException _) {
             return true;
         }
     }

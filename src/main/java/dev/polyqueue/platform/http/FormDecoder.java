@@ -21,7 +21,7 @@ public final class FormDecoder {
 
     /** Passes each name and value to the consumer, in the order sent. Refuses invalid escapes and invalid UTF-8. */
     public void decode(BiConsumer<String, String> pair) {
-        decode(name -> true, pair);
+        decode(_ -> true, pair);
     }
 
     /** Like {@link #decode(BiConsumer)}, but skips the values of unwanted names. */
@@ -85,7 +85,7 @@ public final class FormDecoder {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(decoded, 0, length))
                     .toString();
-        } catch (CharacterCodingException notUtf8) {
+        } catch (CharacterCodingException _) {
             throw malformed.get();
         }
     }

@@ -41,7 +41,7 @@ public final class IpNetwork {
     public boolean contains(String address) {
         try {
             return ADDRESS.matcher(address).matches() && matcher.matches(address);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

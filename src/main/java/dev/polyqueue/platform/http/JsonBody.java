@@ -106,7 +106,7 @@ public final class JsonBody {
             while (tokens <= MAX_TOKENS && scanner.nextToken() != null) {
                 tokens++;
             }
-        } catch (JacksonException reportedLater) {
+        } catch (JacksonException _) {
             return tokens;
         }
         LIMITS.validateTokenCount(tokens);
@@ -138,7 +138,7 @@ public final class JsonBody {
 
     /** Whether an object has a member whose value is not null. Stops without an error where the body is not JSON. */
     public static boolean hasMember(byte[] body, String name) {
-        return !members(body, Set.of(name), any -> true).isEmpty();
+        return !members(body, Set.of(name), _ -> true).isEmpty();
     }
 
     private static Map<String, String> members(byte[] body, Set<String> names, Predicate<JsonToken> isWanted) {
@@ -154,7 +154,7 @@ public final class JsonBody {
                 }
                 parser.skipChildren();
             }
-        } catch (JacksonException reportedLater) {
+        } catch (JacksonException _) {
             // by the code that binds the body
         }
         return found;

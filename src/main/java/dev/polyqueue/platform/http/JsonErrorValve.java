@@ -21,7 +21,7 @@ final class JsonErrorValve extends ErrorReportValve {
         try {
             Problem.of(status).writeTo(response);
             response.finishResponse();
-        } catch (IOException | IllegalStateException e) {
+        } catch (IOException | IllegalStateException _) {
             // the client has disconnected, or a response has already been started
         }
     }

@@ -28,7 +28,7 @@ public final class PercentEncoding {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-        } catch (IllegalArgumentException | CharacterCodingException notEncoded) {
+        } catch (IllegalArgumentException | CharacterCodingException _) {
             throw malformed.get();
         }
     }

@@ -67,7 +67,7 @@ record SocketTable(Path proc) {
     private Optional<String[]> row(String file, Predicate<String> matches) {
         try (Stream<String> lines = Files.lines(proc.resolve(file), StandardCharsets.ISO_8859_1)) {
             return lines.filter(matches).findFirst().map(line -> line.strip().split("\\s+"));
-        } catch (NoSuchFileException | AccessDeniedException unavailable) {
+        } catch (NoSuchFileException | AccessDeniedException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

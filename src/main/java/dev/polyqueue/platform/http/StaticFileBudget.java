@@ -45,7 +45,7 @@ public final class StaticFileBudget implements BeanPostProcessor {
 
     /** The transformer comes first, or a caching one would skip it. */
     private static void addTo(ResourceHttpRequestHandler handler) {
-        handler.getResourceTransformers().add(0, (request, resolved, chain) -> {
+        handler.getResourceTransformers().addFirst((request, resolved, chain) -> {
             Resource file = chain.transform(request, resolved);
             long modified = handler.isUseLastModified() ? file.lastModified() : -1;
             // Spring reads ranges even for a HEAD request

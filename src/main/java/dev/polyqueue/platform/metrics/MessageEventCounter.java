@@ -100,7 +100,7 @@ public final class MessageEventCounter implements MessageObserver {
         if (messages > 0) {
             LongAdder[] counts = byQueue.get(queueId);
             if (counts == null) {
-                counts = byQueue.computeIfAbsent(queueId, id -> zeros(EVENTS.length));
+                counts = byQueue.computeIfAbsent(queueId, _ -> zeros(EVENTS.length));
             }
             counts[event.ordinal()].add(messages);
         }

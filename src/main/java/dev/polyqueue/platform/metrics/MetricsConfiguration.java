@@ -145,7 +145,7 @@ class MetricsConfiguration {
                                 .mapToLong(XminHolder::age)
                                 .max()
                                 .orElse(0)));
-            } catch (StoreUnavailableException unknown) {
+            } catch (StoreUnavailableException _) {
                 return Optional.empty();
             }
         }

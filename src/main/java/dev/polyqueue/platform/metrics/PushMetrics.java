@@ -84,7 +84,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
         if (ownSeries.size() >= max && !ownSeries.containsKey(topic.id())) {
             return others;
         }
-        return ownSeries.computeIfAbsent(topic.id(), id -> new Series(topic.key(), new Counts())).counts;
+        return ownSeries.computeIfAbsent(topic.id(), _ -> new Series(topic.key(), new Counts())).counts;
     }
 
     @Override

@@ -54,12 +54,12 @@ public final class SeriesLimit<K> {
     private synchronized Meter add(K key, String variant, BiFunction<MeterRegistry, Tags, ? extends Meter> register) {
         List<Tag> own = tags.apply(key);
         if (slots.size() < max || slots.containsKey(key)) {
-            return slots.computeIfAbsent(key, first -> new ConcurrentHashMap<>())
-                    .computeIfAbsent(variant, first -> register.apply(registry, Tags.of(own)));
+            return slots.computeIfAbsent(key, _ -> new ConcurrentHashMap<>())
+                    .computeIfAbsent(variant, _ -> register.apply(registry, Tags.of(own)));
         }
         Tags shared = Tags.of(own.stream().map(tag -> Tag.of(tag.getKey(), "")).toList())
-                .and(own.get(0).getKey(), QueueCollector.OTHERS);
-        return others.computeIfAbsent(variant, first -> register.apply(registry, shared));
+                .and(own.getFirst().getKey(), QueueCollector.OTHERS);
+        return others.computeIfAbsent(variant, _ -> register.apply(registry, shared));
     }
 
     /** Removes the meters of deleted things, which frees their slots. */

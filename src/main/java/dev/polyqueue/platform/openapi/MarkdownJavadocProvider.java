@@ -23,7 +23,7 @@ final class MarkdownJavadocProvider extends SpringDocJavadocProvider {
     @Override
     public Map<String, String> getRecordClassParamJavadoc(Class<?> type) {
         Map<String, String> components = new LinkedHashMap<>(super.getRecordClassParamJavadoc(type));
-        components.replaceAll((name, text) -> markdown(text));
+        components.replaceAll((_, text) -> markdown(text));
         return components;
     }
 

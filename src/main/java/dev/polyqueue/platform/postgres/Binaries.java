@@ -39,7 +39,7 @@ record Binaries(Path home) {
             return Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(jar))
                     ? Optional.of(file)
                     : Optional.empty();
-        } catch (IOException missing) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

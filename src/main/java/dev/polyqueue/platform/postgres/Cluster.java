@@ -108,7 +108,7 @@ record Cluster(Path home, boolean durable) {
     private static boolean isTooOpen(Path directory) {
         try {
             return !Collections.disjoint(Files.getPosixFilePermissions(directory), REFUSED_PERMISSIONS);
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             return false; // Windows has no modes
         }
     }

@@ -46,7 +46,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
     private boolean isAcquired() {
         try {
             return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return false; // this JVM holds it
         } catch (IOException e) {
             throw EmbeddedPostgresException.of("Cannot lock " + file, e);
@@ -66,7 +66,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
     private String owner() {
         try {
             return Files.readString(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "unknown"; // where locks are mandatory, they prevent reading too
         }
     }
@@ -75,7 +75,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
     public void close() {
         try {
             channel.close();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // closing only releases the lock, which the end of the process does too
         }
     }

@@ -55,19 +55,13 @@ public final class EmbeddedPostgresException extends RuntimeException {
     }
 
     private static String describe(FileSystemException e) {
-        if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        }
-        if (e instanceof NoSuchFileException) {
-            return "no such file or directory";
-        }
-        if (e instanceof FileAlreadyExistsException) {
-            return "file already exists";
-        }
-        if (e instanceof NotDirectoryException) {
-            return "not a directory";
-        }
-        return e.getReason() == null ? "file system error" : e.getReason();
+        return switch (e) {
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "no such file or directory";
+            case FileAlreadyExistsException _ -> "file already exists";
+            case NotDirectoryException _ -> "not a directory";
+            default -> e.getReason() == null ? "file system error" : e.getReason();
+        };
     }
 
     /** The owner of the file or, if it does not exist, of its nearest existing parent. Null if unknown. */
@@ -80,7 +74,7 @@ public final class EmbeddedPostgresException extends RuntimeException {
             return existing == null
                     ? null
                     : Files.getOwner(existing, LinkOption.NOFOLLOW_LINKS).getName();
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             return null;
         }
     }

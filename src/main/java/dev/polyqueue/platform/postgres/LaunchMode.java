@@ -99,7 +99,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
     private static boolean userHasName() {
         try {
             return !Files.getOwner(Path.of("/proc/self")).getName().matches("\\d+");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return true;
         }
     }
@@ -151,7 +151,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
                     .filter(fields -> fields.length > 3 && fields[0].equals(user))
                     .map(fields -> new FileOwner(Integer.parseInt(fields[2]), Integer.parseInt(fields[3]), user))
                     .findFirst();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -168,9 +168,9 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // the program is not installed
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -179,7 +179,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
     private static boolean runsAsRoot() {
         try {
             return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return System.getProperty("user.name").equals(ROOT.name());
         }
     }

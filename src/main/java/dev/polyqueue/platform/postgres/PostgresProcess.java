@@ -141,7 +141,7 @@ final class PostgresProcess {
         Optional<ProcessHandle> shell = THROUGH_PG_CTL ? server.parent() : Optional.empty();
         try {
             programs.run("pg_ctl", List.of("stop", "-D", cluster.data().toString(), "-m", "fast", "-W"));
-        } catch (EmbeddedPostgresException e) {
+        } catch (EmbeddedPostgresException _) {
             server.destroy(); // pg_ctl fails while the server has not written its process id
         }
         if (!endsWithin(server, SHUTDOWN_TIMEOUT)) {
@@ -156,7 +156,7 @@ final class PostgresProcess {
     /** Ignores interrupts: even an interrupted shutdown must leave the data clean. */
     private static boolean endsWithin(ProcessHandle server, Duration limit) {
         return server.onExit()
-                .thenApply(ended -> true)
+                .thenApply(_ -> true)
                 .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
@@ -177,9 +177,9 @@ final class PostgresProcess {
             List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LOG_LINES), lines.size());
             return last.stream()
                     .filter(line -> line.contains("FATAL:") || line.contains("PANIC:"))
-                    .reduce((earlier, later) -> later)
+                    .reduce((_, later) -> later)
                     .orElseGet(() -> String.join(" ", last));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "no message";
         }
     }
@@ -207,7 +207,7 @@ final class PostgresProcess {
                 boolean ready = lines.size() > 7 && lines.get(7).strip().equals("ready");
                 return Optional.of(
                         new PidFile(pid, ready ? Integer.parseInt(lines.get(3).strip()) : 0, ready));
-            } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+            } catch (IOException | NumberFormatException | IndexOutOfBoundsException _) {
                 return Optional.empty(); // missing, or just being written
             }
         }

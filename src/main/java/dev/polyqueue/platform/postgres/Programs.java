@@ -16,7 +16,7 @@ record Programs(Binaries binaries, LaunchMode mode) {
         try {
             checkAccess();
             return true;
-        } catch (EmbeddedPostgresException e) {
+        } catch (EmbeddedPostgresException _) {
             return false;
         }
     }

@@ -157,7 +157,7 @@ final class ServerThread extends Thread {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException _) {
             return true;
         }
     }

@@ -43,8 +43,7 @@ final class TarArchives {
                 Files.copy(tar, path);
                 boolean executable = (entry.getMode() & EXECUTABLE) != 0;
                 if (executable) { // never a cluster's files, which change
-                    linkIfDuplicate(
-                            path, executablesBySize.computeIfAbsent(entry.getSize(), size -> new ArrayList<>()));
+                    linkIfDuplicate(path, executablesBySize.computeIfAbsent(entry.getSize(), _ -> new ArrayList<>()));
                 }
                 // Set explicitly: under a strict umask, PostgreSQL could not read the files if it runs as another user
                 Directories.setPermissions(path, executable ? "rwxr-xr-x" : "rw-r--r--");
@@ -81,7 +80,7 @@ final class TarArchives {
                 Files.delete(file);
                 try {
                     Files.createLink(file, original);
-                } catch (IOException | UnsupportedOperationException noHardLinks) {
+                } catch (IOException | UnsupportedOperationException _) {
                     Files.copy(original, file);
                 }
                 return;

@@ -34,7 +34,7 @@ public record HttpAddress(URI url, String host, int port) {
                     ? hostAndPort(url).substring(0, parseable.getHost().length())
                     : url.getHost();
             return Optional.of(new HttpAddress(url, host, parseable.getPort()));
-        } catch (URISyntaxException notAnAddress) {
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
     }

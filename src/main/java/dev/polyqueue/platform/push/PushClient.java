@@ -60,7 +60,7 @@ public class PushClient implements AutoCloseable {
         };
         PushExchange first = attempt.apply(this::pooled);
         return first.ended()
-                .thenCompose(response -> (first.hitStaleConnection() ? attempt.apply(this::singleUse) : first).ended())
+                .thenCompose(_ -> (first.hitStaleConnection() ? attempt.apply(this::singleUse) : first).ended())
                 .thenApply(PushResult::of);
     }
 
@@ -85,7 +85,7 @@ public class PushClient implements AutoCloseable {
         }
         // Cleared on completion, so that a task still queued after the timeout does not keep the message in memory.
         AtomicReference<@Nullable Supplier<PushRequest>> pending = new AtomicReference<>(request);
-        var unused = exchange.ended().thenRun(() -> {
+        var _ = exchange.ended().thenRun(() -> {
             pending.set(null);
             unanswered.remove(exchange);
         });
@@ -101,7 +101,7 @@ public class PushClient implements AutoCloseable {
                             }
                         },
                         executor)
-                .whenComplete((sent, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure != null) {
                         exchange.fail(failure);
                     }

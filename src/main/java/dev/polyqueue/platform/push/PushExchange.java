@@ -90,7 +90,7 @@ public final class PushExchange {
 
     /** Runs an action after a time, unless the exchange has ended by then. */
     public void after(Duration time, Runnable action) {
-        CompletableFuture<?> done = ended.thenApply(response -> false)
+        CompletableFuture<?> done = ended.thenApply(_ -> false)
                 .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(late -> {
                     if (late) {
@@ -169,13 +169,11 @@ public final class PushExchange {
     }
 
     private static String reason(Throwable cause) {
-        if (cause instanceof UnknownHostException && !(cause instanceof ForbiddenHostException)) {
-            return "unknown host";
-        }
-        if (cause instanceof ConnectException) {
-            return "connection refused";
-        }
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        return switch (cause) {
+            case UnknownHostException _ when !(cause instanceof ForbiddenHostException) -> "unknown host";
+            case ConnectException _ -> "connection refused";
+            default -> cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        };
     }
 
     AsyncResponseConsumer<Void> response() {
@@ -213,9 +211,9 @@ public final class PushExchange {
             }
             if (!askedForRoom && !mayReadAll.isDone()) {
                 askedForRoom = true;
-                var unused = room.get().thenRun(() -> mayReadAll.complete(true));
+                var _ = room.get().thenRun(() -> mayReadAll.complete(true));
             }
-            var unused = mayReadAll.thenRun(() -> {
+            var _ = mayReadAll.thenRun(() -> {
                 try {
                     channel.update(Integer.MAX_VALUE);
                 } catch (IOException e) {

@@ -155,6 +155,6 @@ public final class PushLog {
                 return null;
             }
         }
-        return bySubscription.computeIfAbsent(subscription, id -> new State());
+        return bySubscription.computeIfAbsent(subscription, _ -> new State());
     }
 }

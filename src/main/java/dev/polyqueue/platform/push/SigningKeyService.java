@@ -31,9 +31,7 @@ public class SigningKeyService implements DisposableBean {
      */
     @EventListener(ApplicationReadyEvent.class)
     void prepareInBackground() {
-        Thread thread = new Thread(this::prepare, "signing-key");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("signing-key").daemon().start(this::prepare);
     }
 
     private void prepare() {

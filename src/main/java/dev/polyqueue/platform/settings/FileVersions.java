@@ -25,7 +25,7 @@ public final class FileVersions {
             try {
                 BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
                 return new Version(file.fileKey(), file.lastModifiedTime(), file.size());
-            } catch (IOException missing) {
+            } catch (IOException _) {
                 return new Version(null, null, -1);
             }
         }

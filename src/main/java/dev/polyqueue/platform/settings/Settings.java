@@ -71,20 +71,24 @@ public final class Settings {
     }
 
     private void checkNames(PropertySource<?> source, List<String> warnings) {
-        if (source instanceof CommandLinePropertySource<?> args) {
-            String nonOption = args.getProperty(CommandLinePropertySource.DEFAULT_NON_OPTION_ARGS_PROPERTY_NAME);
-            given.refuseUnknownArguments(
-                    nonOption != null
-                            ? List.of(nonOption)
-                            : Stream.of(args.getPropertyNames())
-                                    .map("--"::concat)
-                                    .toList());
-        } else if (source instanceof SystemEnvironmentPropertySource variables) {
-            warnings.addAll(given.checkVariables(variables.getSource().keySet()));
-        } else if (source instanceof EnumerablePropertySource<?> others) {
-            for (String name : others.getPropertyNames()) {
-                given.refuseUnknown(name, () -> origin(name, others), "");
+        switch (source) {
+            case CommandLinePropertySource<?> args -> {
+                String nonOption = args.getProperty(CommandLinePropertySource.DEFAULT_NON_OPTION_ARGS_PROPERTY_NAME);
+                given.refuseUnknownArguments(
+                        nonOption != null
+                                ? List.of(nonOption)
+                                : Stream.of(args.getPropertyNames())
+                                        .map("--"::concat)
+                                        .toList());
             }
+            case SystemEnvironmentPropertySource variables ->
+                warnings.addAll(given.checkVariables(variables.getSource().keySet()));
+            case EnumerablePropertySource<?> others -> {
+                for (String name : others.getPropertyNames()) {
+                    given.refuseUnknown(name, () -> origin(name, others), "");
+                }
+            }
+            default -> {}
         }
     }
 

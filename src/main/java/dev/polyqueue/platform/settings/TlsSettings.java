@@ -65,7 +65,7 @@ public record TlsSettings(
             return;
         }
         List<X509Certificate> chain = read("certificate", certificate, PemContent::getCertificates);
-        if (!isKeyOf(chain.get(0), read("key", key, PemContent::getPrivateKey))) {
+        if (!isKeyOf(chain.getFirst(), read("key", key, PemContent::getPrivateKey))) {
             throw new InvalidSettingException(
                     PREFIX + "key is " + key + ", which does not match the first certificate in " + certificate);
         }
@@ -88,7 +88,7 @@ public record TlsSettings(
                     PREFIX + name + " is " + file + ", which this server does not have permission to read", denied);
         } catch (IOException | InvalidPathException missing) {
             throw new InvalidSettingException(PREFIX + name + " is " + file + ", but there is no such file", missing);
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException _) {
             // Reported below without the cause, because Spring's exceptions can quote the file's content
         }
         throw new InvalidSettingException(PREFIX + name + " is " + file + ", which contains no "
@@ -105,7 +105,7 @@ public record TlsSettings(
         try {
             Signature signature = Signature.getInstance(algorithm);
             return new SignedObject("", key, signature).verify(certificate.getPublicKey(), signature);
-        } catch (GeneralSecurityException | IOException other) {
+        } catch (GeneralSecurityException | IOException _) {
             return false;
         }
     }

@@ -30,7 +30,7 @@ final class CertificateLog implements InitializingBean {
         String name = bundle;
         if (name != null) {
             log(name);
-            bundles.addBundleUpdateHandler(name, updated -> log(name));
+            bundles.addBundleUpdateHandler(name, _ -> log(name));
         }
     }
 

@@ -43,7 +43,7 @@ final class OpenTelemetryTracer implements RequestTracer, AutoCloseable {
         try {
             return new OpenTelemetryTracer(AutoConfiguredOpenTelemetrySdk.builder()
                     .addPropertiesSupplier(() -> DEFAULTS)
-                    .addSpanExporterCustomizer((exporter, settings) -> new ReportingExporter(exporter))
+                    .addSpanExporterCustomizer((exporter, _) -> new ReportingExporter(exporter))
                     .disableShutdownHook()
                     .build()
                     .getOpenTelemetrySdk());

@@ -74,19 +74,21 @@ final class BoundedParser extends ParserImpl {
     @Override
     public Event next() {
         Event event = super.next();
-        if (event instanceof AliasEvent alias) {
-            repeat(alias);
-        } else if (event instanceof ScalarEvent scalar) {
-            Extent value = begin(scalar, scalar.getTag());
-            value.size += JsonSize.of(scalar.getValue());
-            complete(value);
-        } else if (event instanceof CollectionStartEvent start) {
-            Extent collection = begin(start, start.getTag());
-            collection.depth = 1;
-            checkDepth(collection, start);
-            openCollections.push(collection);
-        } else if (event instanceof CollectionEndEvent) {
-            complete(openCollections.pop());
+        switch (event) {
+            case AliasEvent alias -> repeat(alias);
+            case ScalarEvent scalar -> {
+                Extent value = begin(scalar, scalar.getTag());
+                value.size += JsonSize.of(scalar.getValue());
+                complete(value);
+            }
+            case CollectionStartEvent start -> {
+                Extent collection = begin(start, start.getTag());
+                collection.depth = 1;
+                checkDepth(collection, start);
+                openCollections.push(collection);
+            }
+            case CollectionEndEvent _ -> complete(openCollections.pop());
+            default -> {}
         }
         return event;
     }

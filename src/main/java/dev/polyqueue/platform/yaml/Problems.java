@@ -39,7 +39,7 @@ public final class Problems {
     private int count;
 
     public Problems() {
-        this(location -> false);
+        this(_ -> false);
     }
 
     /** @param ignored tells where a problem does not matter */

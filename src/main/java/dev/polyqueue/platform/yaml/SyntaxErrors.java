@@ -17,22 +17,23 @@ record SyntaxErrors(String name, String text, boolean secret, Problems problems)
     private static final String INVALID = "not valid YAML: ";
 
     void add(RuntimeException broken) {
-        if (broken instanceof BoundedParser.LimitException limit) {
-            problems.add(Location.of(name, limit.getProblemMark()), limit.getProblem());
-        } else if (broken instanceof MarkedYamlEngineException marked) {
-            Location at = Location.of(name, marked.getProblemMark().or(marked::getContextMark));
-            problems.add(at, INVALID + reason(marked) + hiddenCause(marked, at));
-        } else if (broken instanceof ReaderException unreadable) {
-            addCharacter(unreadable.getCodePoint());
-        } else {
-            problems.add(Location.of(name), secret ? "not valid YAML" : INVALID + oneLine(broken.getMessage()));
+        switch (broken) {
+            case BoundedParser.LimitException limit ->
+                problems.add(Location.of(name, limit.getProblemMark()), limit.getProblem());
+            case MarkedYamlEngineException marked -> {
+                Location at = Location.of(name, marked.getProblemMark().or(marked::getContextMark));
+                problems.add(at, INVALID + reason(marked) + hiddenCause(marked, at));
+            }
+            case ReaderException unreadable -> addCharacter(unreadable.getCodePoint());
+            default ->
+                problems.add(Location.of(name), secret ? "not valid YAML" : INVALID + oneLine(broken.getMessage()));
         }
     }
 
     private void addCharacter(int character) {
         List<String> lines =
                 text.substring(0, text.indexOf(character) + 1).lines().toList();
-        String last = lines.get(lines.size() - 1);
+        String last = lines.getLast();
         problems.add(
                 new Location(name, lines.size(), last.codePointCount(0, last.length())),
                 INVALID

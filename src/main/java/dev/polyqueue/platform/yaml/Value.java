@@ -72,16 +72,18 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
      * @param plain a map, a list, a value that keeps its own location, or anything else as text
      */
     static Value of(Location location, Object plain) {
-        if (plain instanceof Map<?, ?> map) {
-            List<Entry> entries = new ArrayList<>();
-            map.forEach((key, each) -> entries.add(new Entry(location, key.toString(), of(location, each))));
-            return new Entries(location, entries);
-        }
-        if (plain instanceof List<?> list) {
-            return new Items(
-                    location, list.stream().map(each -> of(location, each)).toList());
-        }
-        return plain instanceof Value value ? value : new Scalar(location, plain.toString(), Type.TEXT);
+        return switch (plain) {
+            case Map<?, ?> map -> {
+                List<Entry> entries = new ArrayList<>();
+                map.forEach((key, each) -> entries.add(new Entry(location, key.toString(), of(location, each))));
+                yield new Entries(location, entries);
+            }
+            case List<?> list ->
+                new Items(
+                        location, list.stream().map(each -> of(location, each)).toList());
+            case Value value -> value;
+            default -> new Scalar(location, plain.toString(), Type.TEXT);
+        };
     }
 
     /** The type of a scalar. */
@@ -137,7 +139,7 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
                         ? new BigInteger(text.substring(2), 16)
                         : text.startsWith("0o") ? new BigInteger(text.substring(2), 8) : new BigInteger(text);
                 return number.bitLength() < Long.SIZE ? (Object) number.longValue() : new BigDecimal(number);
-            } catch (NumberFormatException none) {
+            } catch (NumberFormatException _) {
                 return text;
             }
         }
@@ -146,7 +148,7 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
         private Object decimal() {
             try {
                 return new BigDecimal(text);
-            } catch (NumberFormatException infiniteOrNone) {
+            } catch (NumberFormatException _) {
                 return text;
             }
         }

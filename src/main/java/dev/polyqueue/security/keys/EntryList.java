@@ -46,7 +46,7 @@ record EntryList(String section, String noun, String idField, List<String> field
             }
             boolean isFaulty = read == null || problems.count() > before || mayHaveLostAField(file, items, index);
             T version = isFaulty ? previous.get(id) : read;
-            entries.compute(id, (same, earlier) -> version);
+            entries.compute(id, (_, _) -> version);
         }
         return entries;
     }

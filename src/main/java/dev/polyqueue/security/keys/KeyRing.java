@@ -94,7 +94,7 @@ public final class KeyRing<S> {
 
     private void use(Map<String, Key<S>> keys) {
         Map<String, Key<S>> complete = new HashMap<>(keys);
-        complete.replaceAll((id, key) -> defaultAccount.apply(key));
+        complete.replaceAll((_, key) -> defaultAccount.apply(key));
         settings = Map.copyOf(complete);
         current = settings;
         required = !settings.isEmpty();
@@ -239,7 +239,7 @@ public final class KeyRing<S> {
                 if (value > 0) {
                     return value;
                 }
-            } catch (NumberFormatException notANumber) {
+            } catch (NumberFormatException _) {
                 // reported below
             }
             problems.add(entry.location(name), name + " must be a number from 1 to " + Integer.MAX_VALUE);

@@ -83,7 +83,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
                                     && !section.getKey().equals("name"))
                             || (section.getValue() instanceof Value.Items keys
                                     && keys.values().stream().anyMatch(key -> key.at("id") != null)));
-        } catch (IOException | InvalidPathException noText) {
+        } catch (IOException | InvalidPathException _) {
             return false;
         }
     }
@@ -171,7 +171,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
     private static Path path(String name) {
         try {
             return Path.of(name).toAbsolutePath();
-        } catch (InvalidPathException notAPath) {
+        } catch (InvalidPathException _) {
             throw KeysSettings.invalidKeysFile("must be a file path, but is \"" + name + "\"");
         }
     }
@@ -179,11 +179,11 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
     private static String text(Path path, String name) {
         try {
             return TextFile.read(path);
-        } catch (NotUnicodeException notUnicode) {
+        } catch (NotUnicodeException _) {
             throw KeysSettings.invalidKeysFile("is " + name + ", which " + NotUnicodeException.REASON);
-        } catch (AccessDeniedException denied) {
+        } catch (AccessDeniedException _) {
             throw KeysSettings.invalidKeysFile("is " + name + ", which this server does not have permission to read");
-        } catch (IOException missing) {
+        } catch (IOException _) {
             throw KeysSettings.invalidKeysFile("is " + name + ", but there is no such file"
                     + (Path.of(name).isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath()));
         }

@@ -71,7 +71,7 @@ public record Rights(List<String> actions, List<String> queues) {
             if (selected.size() >= limit || next.size() < limit) {
                 return selected.subList(0, Math.min(limit, selected.size()));
             }
-            next = list.apply(name.apply(next.get(next.size() - 1)), limit);
+            next = list.apply(name.apply(next.getLast()), limit);
         }
     }
 }

@@ -36,7 +36,7 @@ final class Bulkhead {
             } finally {
                 running.release();
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new TooManyLoginsException();
         } finally {

@@ -23,7 +23,7 @@ final class FailureLimit {
                 .maximumSize(MAX_KEYS)
                 .expireAfterAccess(PERIOD)
                 .ticker(time::currentTimeNanos)
-                .build(key -> Bucket.builder()
+                .build(_ -> Bucket.builder()
                         .withCustomTimePrecision(time)
                         .addLimit(limit -> limit.capacity(perMinute).refillGreedy(perMinute, PERIOD))
                         .build());

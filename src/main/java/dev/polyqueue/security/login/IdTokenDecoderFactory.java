@@ -27,7 +27,7 @@ class IdTokenDecoderFactory implements JwtDecoderFactory<ClientRegistration> {
         return token -> {
             SignatureAlgorithm algorithm = algorithmOf(token, registration);
             OidcIdTokenDecoderFactory standard = new OidcIdTokenDecoderFactory();
-            standard.setJwsAlgorithmResolver(same -> algorithm);
+            standard.setJwsAlgorithmResolver(_ -> algorithm);
             return standard.createDecoder(registration).decode(token);
         };
     }

@@ -142,7 +142,7 @@ final class OidcLogin {
             public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request) {
                 try {
                     return known.resolve(request);
-                } catch (IllegalArgumentException unknownProvider) {
+                } catch (IllegalArgumentException _) {
                     return null;
                 }
             }

@@ -35,7 +35,7 @@ final class PendingAuthorizationRequests implements AuthorizationRequestReposito
             .executor(Runnable::run)
             .maximumWeight(MAX_CHARACTERS)
             .<String, OAuth2AuthorizationRequest>weigher(
-                    (id, request) -> request.getAuthorizationRequestUri().length())
+                    (_, request) -> request.getAuthorizationRequestUri().length())
             .expireAfterWrite(LIFETIME)
             .build();
 

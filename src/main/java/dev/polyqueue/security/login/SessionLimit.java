@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.springframework.stereotype.Component;
 
 /**
@@ -25,7 +26,7 @@ final class SessionLimit implements HttpSessionListener {
     static final int TOTAL = 2_000;
 
     /** The user name of each session, oldest session first. */
-    private final Map<HttpSession, String> sessions = new LinkedHashMap<>();
+    private final SequencedMap<HttpSession, String> sessions = new LinkedHashMap<>();
 
     void loggedIn(String user, HttpSession session) {
         add(user, session).ifPresent(SessionLimit::end);
@@ -46,8 +47,8 @@ final class SessionLimit implements HttpSessionListener {
             return Optional.empty();
         }
         HttpSession oldest = own.size() > PER_USER
-                ? own.get(0)
-                : sessions.keySet().iterator().next();
+                ? own.getFirst()
+                : sessions.sequencedKeySet().getFirst();
         sessions.remove(oldest);
         return Optional.of(oldest);
     }
@@ -55,7 +56,7 @@ final class SessionLimit implements HttpSessionListener {
     static void end(HttpSession session) {
         try {
             session.invalidate();
-        } catch (IllegalStateException ended) {
+        } catch (IllegalStateException _) {
             // already ended by another request or by its timeout
         }
     }

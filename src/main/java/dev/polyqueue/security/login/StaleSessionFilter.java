@@ -60,7 +60,7 @@ final class StaleSessionFilter extends OncePerRequestFilter {
         }
         try {
             return session != null && wallClock.millis() - session.getCreationTime() > MAX_AGE.toMillis();
-        } catch (IllegalStateException endedMeanwhile) {
+        } catch (IllegalStateException _) {
             return true;
         }
     }

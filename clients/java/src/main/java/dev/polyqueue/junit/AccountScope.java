@@ -43,7 +43,7 @@ enum AccountScope {
                             PolyqueueTest.class.getName(), false, testClass.getClassLoader())
                     .asSubclass(Annotation.class);
             return AnnotationSupport.findAnnotation(testClass, type).map(AccountScope::inThisClassLoader);
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return Optional.empty();
         }
     }
@@ -53,9 +53,7 @@ enum AccountScope {
             return same;
         }
         return (PolyqueueTest) Proxy.newProxyInstance(
-                PolyqueueTest.class.getClassLoader(),
-                new Class<?>[] {PolyqueueTest.class},
-                (proxy, method, arguments) -> {
+                PolyqueueTest.class.getClassLoader(), new Class<?>[] {PolyqueueTest.class}, (_, method, arguments) -> {
                     Object value = annotation
                             .annotationType()
                             .getMethod(method.getName(), method.getParameterTypes())

@@ -193,12 +193,12 @@ public final class Events {
      *     is converted with {@code toString()}
      */
     public Events field(String path, @Nullable Object value) {
-        boolean isJson = value == null
-                || value instanceof Number
-                || value instanceof Boolean
-                || value instanceof Map
-                || value instanceof Collection;
-        return with("body." + path, JsonWriter.string(isJson ? value : String.valueOf(value)));
+        Object json = switch (value) {
+            case null -> null;
+            case Number _, Boolean _, Map<?, ?> _, Collection<?> _ -> value;
+            default -> String.valueOf(value);
+        };
+        return with("body." + path, JsonWriter.string(json));
     }
 
     /**

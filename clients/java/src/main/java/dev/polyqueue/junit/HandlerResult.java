@@ -24,23 +24,21 @@ final class HandlerResult {
 
     /** Keeps one property of each object. */
     private static @Nullable Object reduce(@Nullable Object value, String property) {
-        if (value == null || value instanceof Number || value instanceof Boolean) {
-            return value;
-        }
-        if (value instanceof CharSequence || value instanceof Enum<?>) {
-            return value.toString();
-        }
-        if (value instanceof Object[] array) {
-            return reduce(Arrays.asList(array), property);
-        }
-        if (value instanceof Collection<?> items) {
-            return items.stream().map(item -> reduce(item, property)).toList();
-        }
-        try {
-            return Collections.singletonMap(property, reduce(read(value, property), "itemIdentifier"));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + property + " from the handler's result", e);
-        }
+        return switch (value) {
+            case null -> null;
+            case Number _, Boolean _ -> value;
+            case CharSequence _, Enum<?> _ -> value.toString();
+            case Object[] array -> reduce(Arrays.asList(array), property);
+            case Collection<?> items ->
+                items.stream().map(item -> reduce(item, property)).toList();
+            default -> {
+                try {
+                    yield Collections.singletonMap(property, reduce(read(value, property), "itemIdentifier"));
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalStateException("Cannot read " + property + " from the handler's result", e);
+                }
+            }
+        };
     }
 
     private static @Nullable Object read(Object owner, String property) throws ReflectiveOperationException {

@@ -21,7 +21,8 @@ final class LongPollEnder implements AutoCloseable {
 
     private final Polyqueue account;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::run, "polyqueue-long-polls");
+    private final Thread thread =
+            Thread.ofPlatform().name("polyqueue-long-polls").daemon().unstarted(this::run);
 
     private LongPollEnder(Polyqueue account) {
         this.account = account;
@@ -29,7 +30,6 @@ final class LongPollEnder implements AutoCloseable {
 
     static LongPollEnder start(Polyqueue account) {
         LongPollEnder ender = new LongPollEnder(account);
-        ender.thread.setDaemon(true);
         ender.thread.start();
         return ender;
     }
@@ -50,7 +50,7 @@ final class LongPollEnder implements AutoCloseable {
         closed.countDown();
         try {
             thread.join(MAX_CLOSE.toMillis());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -149,7 +149,7 @@ final class PolyqueueExtension
             invocation.proceed();
             return;
         }
-        try (LongPollEnder ender = LongPollEnder.start(account.polyqueue())) {
+        try (LongPollEnder _ = LongPollEnder.start(account.polyqueue())) {
             invocation.proceed();
         }
     }

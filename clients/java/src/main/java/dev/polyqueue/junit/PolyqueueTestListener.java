@@ -82,7 +82,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             TestPlan plan, TestIdentifier node, List<Class<?>> enclosing, List<TestClass> found) {
         List<Class<?>> classes = new ArrayList<>(enclosing);
         if (node.getUniqueId().contains(JUPITER) && node.getSource().orElse(null) instanceof ClassSource source) {
-            classes.add(0, source.getJavaClass());
+            classes.addFirst(source.getJavaClass());
             found.add(new TestClass(node.getUniqueIdObject(), classes));
         }
         plan.getChildren(node).forEach(child -> collectClasses(plan, child, classes, found));
@@ -150,7 +150,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
         ClassLoader contextLoader = thread.getContextClassLoader();
         thread.setContextClassLoader(getClass().getClassLoader());
         try {
-            ManagedAccount account = accounts.computeIfAbsent(owner, absent -> opener.get());
+            ManagedAccount account = accounts.computeIfAbsent(owner, _ -> opener.get());
             account.select();
             AccountHandover.offer(testClass.id.toString(), account.polyqueue());
         } catch (RuntimeException e) {

@@ -48,7 +48,7 @@ final class ProxyBypass {
                     .getMethod("addEnvironmentVariableOverride", String.class, String.class)
                     .invoke(null, "no_proxy", value);
             return true;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return false;
         }
     }

@@ -197,7 +197,7 @@ record ServerDownload(
                 content.transferTo(OutputStream.nullOutputStream());
             }
             return HexFormat.of().formatHex(digest.digest()).equals(sha256);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);

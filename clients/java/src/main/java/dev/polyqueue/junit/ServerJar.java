@@ -80,7 +80,8 @@ final class ServerJar {
         }
         try {
             Path temporary = Files.createTempDirectory("polyqueue-");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteWithFiles(temporary.toFile())));
+            Runtime.getRuntime()
+                    .addShutdownHook(Thread.ofPlatform().unstarted(() -> deleteWithFiles(temporary.toFile())));
             return temporary;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write to " + entries + " or to a temporary directory", e);

@@ -64,9 +64,7 @@ final class ServerProcess implements LocalServer {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot start Polyqueue: " + e.getMessage(), e);
         }
-        Thread reader = new Thread(server::readOutput, "polyqueue-output");
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().name("polyqueue-output").daemon().start(server::readOutput);
         server.awaitReady(jar);
         return server;
     }
@@ -120,11 +118,11 @@ final class ServerProcess implements LocalServer {
         try {
             url.get(MAX_START.toSeconds(), TimeUnit.SECONDS);
             return;
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
             problem = "exited before it was ready";
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             problem = "was not ready after " + MAX_START.toSeconds() + " seconds";
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             problem = "was still starting when the test was interrupted";
         }
@@ -146,9 +144,9 @@ final class ServerProcess implements LocalServer {
             if (!process.waitFor(MAX_STOP.toSeconds(), TimeUnit.SECONDS)) {
                 kill();
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             kill();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // the server ends without being waited for
         }
     }

@@ -99,7 +99,7 @@ final class SpringQueueClients {
         private static final String REGION = "cn-hangzhou";
 
         void connect() {
-            replace(DefaultMNSClient.class, bean -> {
+            replace(DefaultMNSClient.class, _ -> {
                 MNSClient client = MNSClientBuilder.create()
                         .accountEndpoint(account.endpoint().toString())
                         .region(REGION)

@@ -32,7 +32,8 @@ final class TestRun {
     private static @Nullable RuntimeException startFailure;
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(TestRun::end, "polyqueue-shutdown"));
+        Runtime.getRuntime()
+                .addShutdownHook(Thread.ofPlatform().name("polyqueue-shutdown").unstarted(TestRun::end));
     }
 
     private TestRun() {}
@@ -56,7 +57,7 @@ final class TestRun {
             if (url.matches("https?://.+")) {
                 return new URI(url);
             }
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             // refused below; this exception's message could reveal a password
         }
         throw new IllegalArgumentException("POLYQUEUE_URL must be a URL such as http://localhost:9324");
@@ -103,12 +104,10 @@ final class TestRun {
     }
 
     private static void end() {
-        Thread closer = new Thread(TestRun::closeAll, "polyqueue-close");
-        closer.setDaemon(true);
-        closer.start();
+        Thread closer = Thread.ofPlatform().name("polyqueue-close").daemon().start(TestRun::closeAll);
         try {
             closer.join(MAX_CLOSE.toMillis());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         LocalServer server = started;

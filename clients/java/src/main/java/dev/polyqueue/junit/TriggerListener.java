@@ -69,17 +69,13 @@ final class TriggerListener implements AutoCloseable {
 
     private void runInNewThread(Runnable request) {
         uses.incrementAndGet();
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        request.run();
-                    } finally {
-                        release();
-                    }
-                },
-                "polyqueue-trigger");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("polyqueue-trigger").daemon().start(() -> {
+            try {
+                request.run();
+            } finally {
+                release();
+            }
+        });
     }
 
     private void answer(HttpExchange exchange) throws IOException {

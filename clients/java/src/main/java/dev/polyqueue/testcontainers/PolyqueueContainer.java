@@ -99,7 +99,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     private static MountableFile find(String name) {
         try {
             return MountableFile.forClasspathResource(name, READABLE_BY_ALL);
-        } catch (IllegalArgumentException notOnTheClassPath) {
+        } catch (IllegalArgumentException _) {
             Path file = Path.of(name).toAbsolutePath();
             if (!Files.isRegularFile(file) && !Files.isRegularFile(file.resolve("manifest.json"))) {
                 throw new IllegalArgumentException(
@@ -121,7 +121,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
         Ports ports = host.getPortBindings();
         if (ports != null && List.of("localhost", LOOPBACK).contains(getHost())) {
             ports.getBindings()
-                    .replaceAll((port, bindings) -> all(bindings)
+                    .replaceAll((_, bindings) -> all(bindings)
                             .map(PolyqueueContainer::onLoopbackByDefault)
                             .toArray(Binding[]::new));
         }

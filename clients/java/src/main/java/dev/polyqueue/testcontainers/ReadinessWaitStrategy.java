@@ -58,7 +58,7 @@ final class ReadinessWaitStrategy extends AbstractWaitStrategy {
             } finally {
                 connection.disconnect();
             }
-        } catch (IOException notListening) {
+        } catch (IOException _) {
             return false;
         }
     }

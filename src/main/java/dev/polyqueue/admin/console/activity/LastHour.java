@@ -104,7 +104,7 @@ public final class LastHour {
         for (int i = 0; i < EVENTS.length; i++) {
             List<Integer> values = inOrder(track.counts[i]);
             double rest = minutes == 0 ? 0 : Math.max(0, 1 - (nanoTime.getAsLong() - endedAt) / MINUTE_NANOS);
-            int last = values.isEmpty() ? 0 : values.get(values.size() - 1);
+            int last = values.isEmpty() ? 0 : values.getLast();
             values.add((int) (events.applyAsLong(EVENTS[i], queueId) - track.before[i] + Math.round(rest * last)));
             counts.add(values);
         }

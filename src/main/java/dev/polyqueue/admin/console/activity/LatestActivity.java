@@ -177,7 +177,7 @@ final class LatestActivity {
         }
         List<Sample> all = new ArrayList<>();
         for (Sample sample : track.samples) {
-            Sample before = all.isEmpty() ? sample : all.get(all.size() - 1);
+            Sample before = all.isEmpty() ? sample : all.getLast();
             for (long second = before.second + 1; second < sample.second; second++) {
                 all.add(new Sample(second, 0, 0, 0, before.messages));
             }

@@ -91,7 +91,7 @@ public final class QueueCatalog {
         for (Queue queue : all) {
             Redrive redrive = queue.settings().redrive();
             if (redrive != null && redrive.deadLetterQueue() != null) {
-                users.computeIfAbsent(queue.key().sibling(redrive.deadLetterQueue()), key -> new ArrayList<>())
+                users.computeIfAbsent(queue.key().sibling(redrive.deadLetterQueue()), _ -> new ArrayList<>())
                         .add(queue.key().name());
             }
         }
@@ -219,7 +219,7 @@ public final class QueueCatalog {
                                             shownName(queue, queue.ownerOf(group))))
                             .collect(Collectors.joining(", ")));
         }
-        return matching.get(0);
+        return matching.getFirst();
     }
 
     private List<String> names(Queue queue, ConsumerGroup group) {

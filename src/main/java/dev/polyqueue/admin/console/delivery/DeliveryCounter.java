@@ -14,7 +14,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class DeliveryCounter implements PushObserver, MessageObserver {
         }
     }
 
-    private final Map<Key, DeliveryCounts> counts = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<Key, DeliveryCounts> counts = new LinkedHashMap<>(16, 0.75f, true);
 
     @Override
     public void sent(Queue queue, List<RoutedMessage> messages, List<SentMessage> results) {
@@ -101,7 +101,7 @@ public final class DeliveryCounter implements PushObserver, MessageObserver {
     private synchronized void add(Key key, DeliveryCounts added) {
         counts.merge(key, added, DeliveryCounts::plus);
         if (counts.size() > MAX_ENTRIES) {
-            counts.remove(counts.keySet().iterator().next());
+            counts.pollFirstEntry();
         }
     }
 

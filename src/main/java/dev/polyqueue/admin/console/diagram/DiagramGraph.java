@@ -43,7 +43,7 @@ final class DiagramGraph {
 
     /** Nodes that are added earlier are preferred if not all can be shown. Of two with one ID, the first stays. */
     void addNode(String id, String name, Supplier<DiagramNode> node) {
-        vertices.putIfAbsent(id, new Vertex(name, null, counts -> node.get()));
+        vertices.putIfAbsent(id, new Vertex(name, null, _ -> node.get()));
     }
 
     void addGroupNode(String id, String name, Group group) {
@@ -105,8 +105,8 @@ final class DiagramGraph {
     private Set<String> select(String part) {
         Map<String, List<String>> neighbors = new HashMap<>();
         for (DiagramEdge edge : edges) {
-            neighbors.computeIfAbsent(edge.from(), id -> new ArrayList<>()).add(edge.to());
-            neighbors.computeIfAbsent(edge.to(), id -> new ArrayList<>()).add(edge.from());
+            neighbors.computeIfAbsent(edge.from(), _ -> new ArrayList<>()).add(edge.to());
+            neighbors.computeIfAbsent(edge.to(), _ -> new ArrayList<>()).add(edge.from());
         }
         Set<String> selected = new LinkedHashSet<>();
         vertices.entrySet().stream()

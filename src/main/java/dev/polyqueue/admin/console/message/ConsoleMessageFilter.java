@@ -85,7 +85,7 @@ public record ConsoleMessageFilter(
         String inAttributes = "";
         boolean needsBody = false;
         TextSearch searched = null;
-        Predicate<Message> exact = message -> true;
+        Predicate<Message> exact = _ -> true;
         if (!inBody.isEmpty()) {
             TextSearch part = TextSearch.exactly(inBody);
             exact = message -> part.isIn(message.body());
@@ -252,7 +252,7 @@ public record ConsoleMessageFilter(
         }
         try {
             return OffsetDateTime.parse(text).toInstant().toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException notATime) {
+        } catch (DateTimeParseException | ArithmeticException _) {
             throw new InvalidRequestException(name + " must be a time such as " + Instant.EPOCH + ", not " + text);
         }
     }

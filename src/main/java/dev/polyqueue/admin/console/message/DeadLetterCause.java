@@ -52,7 +52,7 @@ record DeadLetterCause(Kind kind, String explanation) {
         List<DeliveryAttempt> failed = message.attempts().beforeLatestMove();
         if (failed == null) {
             return Optional.of(NOT_RECORDED)
-                    .filter(unknown -> message.deadLetterSource() != null || group.isDeadLetterGroup());
+                    .filter(_ -> message.deadLetterSource() != null || group.isDeadLetterGroup());
         }
         return Attempts.mostTelling(failed)
                 .map(attempt -> of(attempt, failed.getLast().number(), message.attempts()))

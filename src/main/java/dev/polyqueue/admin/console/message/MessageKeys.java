@@ -68,7 +68,7 @@ public final class MessageKeys {
                                         : new String(Base64.getUrlDecoder().decode(last), StandardCharsets.UTF_8),
                         archived,
                         StringUtils.hasLength(receive) ? Long.parseLong(receive) : MessagePosition.NO_RECEIVE);
-            } catch (IllegalArgumentException invalid) {
+            } catch (IllegalArgumentException _) {
                 // refused below
             }
         }

@@ -26,7 +26,7 @@ final class PollTracker implements MessageObserver {
     @Override
     public void polled(Receive request) {
         long now = System.nanoTime();
-        lastPolls.get(request.queue().id(), id -> new AtomicLong(now)).set(now);
+        lastPolls.get(request.queue().id(), _ -> new AtomicLong(now)).set(now);
     }
 
     /** The age of the latest receive request; null if there has been none. */

@@ -169,7 +169,7 @@ public final class QueueCountCache {
     private static <T> Optional<T> poll(CompletableFuture<T> count, Deadline deadline) {
         try {
             return Futures.poll(count, deadline);
-        } catch (OverloadedException full) {
+        } catch (OverloadedException _) {
             return Optional.empty();
         }
     }

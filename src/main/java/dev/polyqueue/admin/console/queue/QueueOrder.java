@@ -92,7 +92,7 @@ public enum QueueOrder {
                             .toList();
                     return new Position(ranks, parts.group(3), Long.parseLong(parts.group(2)));
                 }
-            } catch (NumberFormatException tooLarge) {
+            } catch (NumberFormatException _) {
                 // refused below
             }
             throw new InvalidRequestException("after must be the next value from an earlier response");

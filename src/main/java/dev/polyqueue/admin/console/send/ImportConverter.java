@@ -73,7 +73,7 @@ final class ImportConverter {
         // A standard queue works without the group, whose name the other API may not allow
         try {
             return convert(original, facts, facts.containsKey("api") ? otherGroup : null);
-        } catch (InvalidRequestException refused) {
+        } catch (InvalidRequestException _) {
             return convert(original, facts, null);
         }
     }
@@ -121,7 +121,7 @@ final class ImportConverter {
         try {
             sender.check(queue, message.only(supported));
             return true;
-        } catch (InvalidRequestException refused) {
+        } catch (InvalidRequestException _) {
             return false;
         }
     }

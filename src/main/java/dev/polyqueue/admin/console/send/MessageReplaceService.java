@@ -72,7 +72,7 @@ class MessageReplaceService {
                         recipient,
                         List.of(message.orSystemAttributes(
                                 original.message().attributes().system())))
-                .get(0);
+                .getFirst();
         return new Replacement(
                 sent,
                 destination.name(),
@@ -94,7 +94,7 @@ class MessageReplaceService {
                             > 0
                     ? Original.DELETED
                     : Original.CHANGED;
-        } catch (EngineException outage) {
+        } catch (EngineException _) {
             return Original.UNKNOWN;
         }
     }

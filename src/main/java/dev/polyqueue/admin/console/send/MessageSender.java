@@ -75,7 +75,7 @@ class MessageSender {
             List<SendRequest> requests = requests(queue, group, outgoing);
             return messages.send(requests).thenApply(sent -> {
                 List<SendResult> results = new ArrayList<>();
-                SendRequest first = requests.get(0); // copies in other queues are not reported
+                SendRequest first = requests.getFirst(); // copies in other queues are not reported
                 for (int i = 0; i < outgoing.size(); i++) {
                     results.add(result(queue, first, first.messages().get(i), sent.get(i)));
                 }

@@ -44,6 +44,6 @@ class SendController {
             @RequestParam(required = false) @Nullable String group,
             @RequestBody OutgoingMessage message) {
         return sender.send(catalog.findToChange(reference).key(), group, List.of(message))
-                .get(0);
+                .getFirst();
     }
 }

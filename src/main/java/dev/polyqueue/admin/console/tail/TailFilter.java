@@ -50,14 +50,14 @@ record TailFilter(
     private static final Set<String> DEPARTURES =
             Set.of("deleted", "deadLettered", "redriven", "expired", "purged", "dropped", "published");
 
-    private static final Predicate<EventView> NO_EVENT = event -> false;
-    private static final Predicate<RequestView> NO_REQUEST = request -> false;
+    private static final Predicate<EventView> NO_EVENT = _ -> false;
+    private static final Predicate<RequestView> NO_REQUEST = _ -> false;
 
     /** @throws InvalidRequestException if a parameter is unknown */
     static TailFilter of(Map<String, String> parameters) {
         TailFilter filter = new TailFilter(
-                event -> true,
-                request -> true,
+                _ -> true,
+                _ -> true,
                 null,
                 ConsoleMessageFilter.fields(parameters.getOrDefault("field", "")),
                 !"problems".equals(parameters.get("show")));
@@ -102,9 +102,9 @@ record TailFilter(
     private TailFilter showing(String kind) {
         return switch (kind) {
             case "all" -> this;
-            case "events" -> onlyEvents(event -> true);
+            case "events" -> onlyEvents(_ -> true);
             case "departures" -> onlyEvents(event -> DEPARTURES.contains(event.type()));
-            case "requests" -> and(NO_EVENT, request -> true);
+            case "requests" -> and(NO_EVENT, _ -> true);
             case "problems" ->
                 and(
                         event -> PROBLEMS.contains(event.type()),

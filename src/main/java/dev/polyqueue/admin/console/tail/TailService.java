@@ -61,7 +61,8 @@ class TailService {
         List<RequestView> requests = journal.getObject().after(after, accounts);
         List<NumberedEvent> latest = filter.hasEvents() ? events.after(after, accounts, LATEST) : List.of();
         Selection selection = scan.read(latest, requests);
-        if (latest.size() == LATEST && !scan.endsAfter(selection, latest.get(0).number())) {
+        if (latest.size() == LATEST
+                && !scan.endsAfter(selection, latest.getFirst().number())) {
             selection = scan.read(events.after(after, accounts, Integer.MAX_VALUE), requests);
         }
         boolean forgotten = filter.hasEvents() && events.isIncomplete(after, accounts)
@@ -131,7 +132,7 @@ class TailService {
         EventView content = events.stream()
                 .filter(event -> event.body() != null)
                 .findFirst()
-                .orElse(events.get(0));
+                .orElse(events.getFirst());
         return new PastMessage(
                 content.body(),
                 content.decodedBody(),

@@ -171,7 +171,7 @@ final class TaskMessageSelector {
                 tasks.fail(task, null);
             }
             return task;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             throw Futures.stopping();
         }
     }

@@ -177,7 +177,7 @@ class ConsoleTopicService {
             throw new InvalidRequestException("More than one " + kind + " is named " + name + ". Choose one: "
                     + matching.stream().limit(MAX_CANDIDATES).map(address).collect(Collectors.joining(", ")));
         }
-        return matching.get(0);
+        return matching.getFirst();
     }
 
     TopicView create(

@@ -155,11 +155,11 @@ public final class AccountProvisioner {
     }
 
     private static AccountMapping declaredFor(Set<String> accounts) {
-        return (declared, isDefault) -> accounts.contains(declared) ? declared : null;
+        return (declared, _) -> accounts.contains(declared) ? declared : null;
     }
 
     private static AccountMapping copiesFor(String account) {
-        return (declared, isDefault) -> isDefault ? account : null;
+        return (_, isDefault) -> isDefault ? account : null;
     }
 
     private static AccountMapping defaultsAmong(Set<String> accounts) {

@@ -389,7 +389,7 @@ class AccountsController {
                 .map(QueueKey::region)
                 .distinct()
                 .toList();
-        return regions.size() == 1 ? regions.get(0) : apis.of(Provider.AWS).defaultRegion();
+        return regions.size() == 1 ? regions.getFirst() : apis.of(Provider.AWS).defaultRegion();
     }
 
     private static Upload queueFile(@Nullable QueueDeclaration body) {
@@ -420,9 +420,9 @@ class AccountsController {
         }
         try {
             return TextFile.decode(Base64.getDecoder().decode(file.bytes));
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             throw new InvalidRequestException("The bytes of " + file.name + " must be in Base64");
-        } catch (NotUnicodeException notUnicode) {
+        } catch (NotUnicodeException _) {
             throw new InvalidRequestException(file.name + " " + NotUnicodeException.REASON);
         }
     }

@@ -67,9 +67,8 @@ final class KeptServer implements ControlServer.LeaseHandler {
     void acceptLeases() throws IOException {
         pushes.suspend();
         control.listen(Path.of(System.getProperty(ControlServer.SOCKET_PROPERTY)));
-        Thread watcher = new Thread(this::watchIdleTime, "idle-time"); // not a scheduled job, because it pauses those
-        watcher.setDaemon(true);
-        watcher.start();
+        // Not a scheduled job, because it pauses those
+        Thread.ofPlatform().name("idle-time").daemon().start(this::watchIdleTime);
     }
 
     @Override

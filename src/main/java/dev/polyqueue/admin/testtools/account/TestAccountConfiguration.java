@@ -96,6 +96,6 @@ class TestAccountConfiguration {
     @Bean
     ApplicationListener<PayloadApplicationEvent<DatabaseReplacedEvent>> reloadClocks(
             AccountClockService clocks, AccountUsageTracker unused) {
-        return event -> unused.used(clocks.restoreAll());
+        return _ -> unused.used(clocks.restoreAll());
     }
 }

@@ -116,8 +116,8 @@ public final class UnfinishedWork {
      */
     public List<InQueue> withWaitingDuplicates(Set<String> accounts) {
         return groups(accounts)
-                .filter(group ->
-                        duplicates.isAnyWaiting(group.consumerGroups().get(0).id()))
+                .filter(group -> duplicates.isAnyWaiting(
+                        group.consumerGroups().getFirst().id()))
                 .toList();
     }
 
@@ -154,7 +154,7 @@ public final class UnfinishedWork {
 
     private long countMessages(InQueue source, Deadline wait) {
         Queue queue = source.queue();
-        ConsumerGroup group = source.consumerGroups().get(0);
+        ConsumerGroup group = source.consumerGroups().getFirst();
         if (!hasConsumer(source)) {
             // Its consumer may use another server.
             return database.count(wait, () -> messages.countInFlight(queue, group));

@@ -112,7 +112,7 @@ final class ConditionWaiter implements ServerState {
                 if (wakeups.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
                     wakeups.drainPermits();
                 }
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException _) {
                 throw Futures.stopping();
             }
             failIfAborted();

@@ -54,7 +54,7 @@ record ContentMatcher(boolean isRaw) {
      */
     Optional<Difference> bodyContains(byte[] body, String part) {
         List<Content<String>> layers = MessageBodies.contents(body);
-        List<Wrapper> wrappers = layers.get(layers.size() - 1).wrappers();
+        List<Wrapper> wrappers = layers.getLast().wrappers();
         int first = isRaw ? 0 : Math.max(wrappers.lastIndexOf(Wrapper.SNS), wrappers.lastIndexOf(Wrapper.MNS)) + 1;
         return compare(layers.subList(first, layers.size()), text -> text.contains(part));
     }
@@ -65,7 +65,7 @@ record ContentMatcher(boolean isRaw) {
         if (matches.isEmpty()) {
             return Optional.of(new Difference("a different body"));
         }
-        Content<String> outermost = matches.get(0);
+        Content<String> outermost = matches.getFirst();
         return accepts(outermost)
                 ? Optional.empty()
                 : Optional.of(new Difference("that text" + onlyInside(outermost), isRaw ? Kind.OTHER : Kind.FORM));
@@ -83,7 +83,7 @@ record ContentMatcher(boolean isRaw) {
         Optional<Content<JsonNode>> similar = found.stream()
                 .filter(each -> isEqualIgnoringQuotes(each.value(), expected))
                 .findFirst();
-        Content<JsonNode> closest = similar.orElse(found.get(0));
+        Content<JsonNode> closest = similar.orElse(found.getFirst());
         String text = FIELD + String.join(".", path) + "="
                 + FailureTexts.excerpt(closest.value().toString())
                 + (closest.value().getNodeType() == expected.getNodeType()

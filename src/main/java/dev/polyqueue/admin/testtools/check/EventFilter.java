@@ -226,7 +226,7 @@ final class EventFilter {
         MessageEvent event = logged.asDelivered();
         return differences.computeIfAbsent(
                 event.message(),
-                message -> criteria.stream()
+                _ -> criteria.stream()
                         .flatMap(criterion -> criterion.difference.apply(event).stream())
                         .distinct()
                         .toList());

@@ -64,7 +64,7 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
         CompletableFuture<Boolean> due = unsent.isEmpty()
                 ? newEvents.completeOnTimeout(false, HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)
                 : CompletableFuture.completedFuture(true);
-        return due.thenCompose(ignored -> pool.submit(() -> Optional.of(nextPart())));
+        return due.thenCompose(_ -> pool.submit(() -> Optional.of(nextPart())));
     }
 
     private byte[] nextPart() {

@@ -156,7 +156,7 @@ class FaultChecker {
             return Optional.empty();
         } catch (CheckFailedException unknown) {
             return Optional.of(String.valueOf(unknown.getMessage()));
-        } catch (InvalidRequestException | EngineException ambiguousOrOutage) {
+        } catch (InvalidRequestException | EngineException _) {
             return Optional.empty();
         }
     }
@@ -201,7 +201,7 @@ class FaultChecker {
     }
 
     private static Optional<RequestView> latest(List<RequestView> requests, Predicate<RequestView> condition) {
-        return requests.stream().filter(condition).reduce((earlier, later) -> later);
+        return requests.stream().filter(condition).reduce((_, later) -> later);
     }
 
     /** Explains why a fault did not hit a matching request that was answered after the fault was added. */

@@ -122,7 +122,7 @@ final class FunctionFinder {
     /** Returns the function's variables, with URLs that point to the given server. */
     FunctionEnvironment environment(TemplateResource function, String server) {
         Map<String, String> variables = new TreeMap<>(function.environment());
-        variables.replaceAll((key, value) -> withLocalUrls(value, server));
+        variables.replaceAll((_, value) -> withLocalUrls(value, server));
         Map<String, String> reasons = new TreeMap<>();
         function.unresolved().forEach((name, missing) -> reasons.put(name, missing.reason()));
         reasons.remove(TemplateResource.UNNAMED);

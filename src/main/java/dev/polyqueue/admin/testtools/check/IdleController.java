@@ -212,13 +212,13 @@ class IdleController {
     }
 
     private MessageCounts counts(InQueue group) {
-        return messages.counts(group.queue(), group.consumerGroups().get(0));
+        return messages.counts(group.queue(), group.consumerGroups().getFirst());
     }
 
     /** Leaves out the primary consumer group, which is enabled by default and which most applications never read. */
     private void warnOfMessages(List<InQueue> ignored, Deadline deadline) {
         for (InQueue group : ignored) {
-            if (!group.consumerGroups().get(0).primary()
+            if (!group.consumerGroups().getFirst().primary()
                     && !Left.NONE
                             .plus(database.count(deadline, () -> counts(group)))
                             .isNone()) {

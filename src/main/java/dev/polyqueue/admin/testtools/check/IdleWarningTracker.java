@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.history.EventCursor;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
@@ -70,7 +71,7 @@ final class IdleWarningTracker implements AccountState, ServerState {
 
     /** Notes that {@code awaitIdle} has passed for these consumer groups. */
     synchronized void awaited(List<EventSource> groups) {
-        Test test = test(groups.get(0));
+        Test test = test(groups.getFirst());
         if (test.awaited.size() < MAX_AWAITED) {
             test.awaited.put(identities(groups.stream()), groups);
         }
@@ -103,7 +104,7 @@ final class IdleWarningTracker implements AccountState, ServerState {
     }
 
     private Test test(EventSource source) {
-        return tests.computeIfAbsent(source.account(), account -> new Test());
+        return tests.computeIfAbsent(source.account(), _ -> new Test());
     }
 
     /** Returns the warnings about the accounts' current test. */
@@ -141,7 +142,7 @@ final class IdleWarningTracker implements AccountState, ServerState {
 
     /** Empty if filters lost the messages that were meant for the groups, because that has its own warning. */
     private Optional<String> whyUnused(List<EventSource> groups, List<MessageEvent> events) {
-        InQueue first = (InQueue) groups.get(0);
+        InQueue first = (InQueue) groups.getFirst();
         QueueKey queue = first.queue().key();
         List<MessageEvent> offered = events.stream()
                 .filter(event -> !first.isDeadLetterGroup() && isOfferedTo(queue, event))
@@ -166,13 +167,14 @@ final class IdleWarningTracker implements AccountState, ServerState {
 
     /** Whether the message was sent to the queue, or would have been but for a subscription's filter. */
     private static boolean isOfferedTo(QueueKey queue, MessageEvent event) {
-        if (event.source() instanceof InTopic in) {
-            return event.isNotSelected()
-                    && in.subscriptions().stream().map(in.topic()::queueOf).anyMatch(queue::equals);
-        }
-        return event.source() instanceof InQueue in
-                && in.queue().key().equals(queue)
-                && (event.type() == EventType.SENT || event.type() == EventType.DROPPED);
+        return switch (event.source()) {
+            case InTopic in ->
+                event.isNotSelected()
+                        && in.subscriptions().stream().map(in.topic()::queueOf).anyMatch(queue::equals);
+            case InQueue in ->
+                in.queue().key().equals(queue) && (event.type() == EventType.SENT || event.type() == EventType.DROPPED);
+            case ToPhone _ -> false;
+        };
     }
 
     private Stream<String> deadLettered(Test test, List<MessageEvent> events) {
@@ -186,7 +188,7 @@ final class IdleWarningTracker implements AccountState, ServerState {
                     && !test.checkedQueues.contains(
                             events.get(i + 1).source().identity())) { // the next event is its arrival
                 unchecked
-                        .computeIfAbsent(event.source().identity(), origin -> new ArrayList<>())
+                        .computeIfAbsent(event.source().identity(), _ -> new ArrayList<>())
                         .add(event);
             }
         }
@@ -194,7 +196,7 @@ final class IdleWarningTracker implements AccountState, ServerState {
     }
 
     private String describe(List<MessageEvent> deadLetters, List<MessageEvent> events) {
-        MessageEvent first = deadLetters.get(0);
+        MessageEvent first = deadLetters.getFirst();
         InQueue origin = (InQueue) first.source();
         String failure = MessageCopy.in(List.of(origin), events).stream()
                 .filter(copy -> copy.last().number() == first.number())

@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
@@ -165,7 +166,7 @@ final class InactiveFunctionDetector {
                 List<Inactive> own = inactive.stream()
                         .filter(each -> each.functionName().equals(function.name()))
                         .toList();
-                String source = own.isEmpty() ? "" : own.get(0).sourceName();
+                String source = own.isEmpty() ? "" : own.getFirst().sourceName();
                 Optional<String> variable = variableNaming(function, source, step);
                 if (variable.isPresent()) {
                     unvisited.remove(function);
@@ -252,7 +253,7 @@ final class InactiveFunctionDetector {
             return finder.find(accounts, checked).stream()
                     .map(InactiveFunctionDetector::arn)
                     .toList();
-        } catch (InvalidRequestException ambiguous) {
+        } catch (InvalidRequestException _) {
             return List.of(); // a check of requests allows an ambiguous name
         }
     }
@@ -297,10 +298,11 @@ final class InactiveFunctionDetector {
         if (source.provider() != Provider.AWS) {
             return "";
         }
-        if (source instanceof InQueue in) {
-            return arn(in.queue().key());
-        }
-        return source instanceof InTopic in ? TopicArn.of(in.topic().key()).toString() : "";
+        return switch (source) {
+            case InQueue in -> arn(in.queue().key());
+            case InTopic in -> TopicArn.of(in.topic().key()).toString();
+            case ToPhone _ -> "";
+        };
     }
 
     private static String arn(QueueKey queue) {

@@ -43,7 +43,7 @@ final class LateConsumerFinder {
     }
 
     private String warning(List<MessageEvent> events) {
-        MessageEvent first = events.get(0);
+        MessageEvent first = events.getFirst();
         long messages = events.stream().map(MessageEvent::message).distinct().count();
         return "A consumer of " + names.label(first.source()) + " outlasted the visibility timeout, so "
                 + FailureTexts.count(messages, "message") + " could be processed twice. " + describer.message(first)

@@ -18,8 +18,9 @@ record LogicalIds(List<TemplateResource> resources) {
                 .filter(each ->
                         each.logicalId().equals(id) || each.qualifiedId().equals(id))
                 .toList();
-        if (!found.isEmpty() && found.get(0).stack().isEmpty()) {
-            return Optional.of(found.get(0)); // it has no longer ID, and a test's template comes before the server's
+        if (!found.isEmpty() && found.getFirst().stack().isEmpty()) {
+            return Optional.of(
+                    found.getFirst()); // it has no longer ID, and a test's template comes before the server's
         }
         if (found.isEmpty()) {
             found = of(kinds).filter(each -> each.aliases().contains(id)).toList();

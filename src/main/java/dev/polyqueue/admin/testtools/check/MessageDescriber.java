@@ -79,12 +79,12 @@ final class MessageDescriber {
                         Collectors.toList()));
         return alike.values().stream()
                 .limit(MAX_LINES)
-                .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
-                        + busyChannel(batchAhead(same.get(0), batches))
+                .map(same -> "\n- " + message(same.getFirst().last()) + " " + state(same.getFirst())
+                        + busyChannel(batchAhead(same.getFirst(), batches))
                         + (same.size() == 1
                                 ? "."
                                 : " (and " + FailureTexts.count(same.size() - 1, "other") + " like it).")
-                        + failure(same.get(0)))
+                        + failure(same.getFirst()))
                 .collect(Collectors.joining("", "", envelopeHint(alike.values())));
     }
 
@@ -114,7 +114,7 @@ final class MessageDescriber {
         if (batch.isEmpty()) {
             return "";
         }
-        MessageEvent first = batch.get(0).last();
+        MessageEvent first = batch.getFirst().last();
         return "; its channel " + first.message().messageGroup() + " is busy while message " + names.messageId(first)
                 + (batch.size() == 1 ? " is" : " and " + FailureTexts.count(batch.size() - 1, "other") + " are")
                 + " in flight";
@@ -173,7 +173,7 @@ final class MessageDescriber {
     /** A consumer that does not expect an envelope finds none of its fields, and often fails far from the cause. */
     private String envelopeHint(Collection<List<MessageCopy>> groups) {
         List<String> queues = groups.stream()
-                .map(same -> same.get(0))
+                .map(same -> same.getFirst())
                 .filter(copy -> copy.receives() > 0
                         && isInSnsEnvelope(copy.last().message().body()))
                 .map(copy -> names.displayName(copy.source()))

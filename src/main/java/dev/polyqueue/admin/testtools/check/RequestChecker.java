@@ -137,7 +137,7 @@ class RequestChecker {
                 return naming.isEmpty()
                         ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
                         : finder.find(accounts, filter.source());
-            } catch (InvalidRequestException ambiguous) {
+            } catch (InvalidRequestException _) {
                 return List.of(); // the journal goes by name alone
             }
         });
@@ -148,7 +148,7 @@ class RequestChecker {
 
     private void checkSelectable(
             Set<String> accounts, RequestFilter filter, ExpectedCount expected, List<EventSource> sources) {
-        EventSource first = sources.get(0);
+        EventSource first = sources.getFirst();
         String name = filter.source().name();
         String group = filter.source().consumerGroup();
         // A name could not be translated if its queue or consumer group was created during the check.
@@ -158,7 +158,7 @@ class RequestChecker {
         }
         if (expected.isNone() && sources.stream().map(EventSource::api).noneMatch(filter::hasActionOf)) {
             String text = "There can be no " + filter.noun() + filter.criteria() + ", because "
-                    + sources.get(0).api() + " has no such action.";
+                    + sources.getFirst().api() + " has no such action.";
             throw CheckFailedException.conflict("WrongApi", text, accounts);
         }
     }

@@ -136,7 +136,7 @@ final class SourceFinder {
             return filter.withPhysicalNames(logicalIds(accounts));
         }
         checkOneGroup(found, resolved);
-        EventSource first = found.get(0);
+        EventSource first = found.getFirst();
         String name = filter.name() == null ? null : names.name(first);
         String group = filter.consumerGroup() != null || resolved.acceptsGroupName()
                 ? names.consumerGroups(first).stream().findFirst().orElse(filter.consumerGroup())
@@ -265,7 +265,7 @@ final class SourceFinder {
         Collection<EventSource> named = distinct.values();
         if (name != null && named.stream().map(EventSource::provider).distinct().count() < named.size()) {
             throw new InvalidRequestException(
-                    "There are " + named.size() + (found.get(0) instanceof InQueue ? " queues" : " topics")
+                    "There are " + named.size() + (found.getFirst() instanceof InQueue ? " queues" : " topics")
                             + " named " + name + ". Choose one: "
                             + named.stream()
                                     .map(source -> unambiguousName(source, named))
@@ -356,7 +356,7 @@ final class SourceFinder {
         if (others.isEmpty()) {
             return "";
         }
-        String first = others.get(0);
+        String first = others.getFirst();
         return " That name exists in " + (defaultAccounts.contains(first) ? "the default account " : "account ") + first
                 + (others.size() == 1 ? "." : " and in " + FailureTexts.count(others.size() - 1, "other") + ".");
     }

@@ -61,7 +61,7 @@ final class UnmatchedMessageFinder {
     }
 
     private MessageEvent example(List<MessageEvent> events) {
-        return describer.nearFilterMisses(events.stream()).findFirst().orElse(events.get(0));
+        return describer.nearFilterMisses(events.stream()).findFirst().orElse(events.getFirst());
     }
 
     private static Stream<List<MessageEvent>> bySource(Stream<MessageEvent> events) {

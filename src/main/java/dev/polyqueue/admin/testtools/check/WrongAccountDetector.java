@@ -97,7 +97,7 @@ final class WrongAccountDetector {
         Optional<String> other = defaultAccountInUse(accounts);
         if (other.isEmpty()) {
             return refusedReceives(accounts)
-                    .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral));
+                    .or(() -> refusedInDefaultAccount(accounts).filter(_ -> isEphemeral));
         }
         return Optional.of("The application seems to be using the default account " + other.get()
                 + ", where queues or topics with the same names are in use. "

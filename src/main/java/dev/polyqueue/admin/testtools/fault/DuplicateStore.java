@@ -129,7 +129,7 @@ public final class DuplicateStore implements AccountState {
             if (taken.size() < request.limits()[0]
                     && next.isReady()
                     && next.isIn(request.consumerGroup().id(), request.channel())
-                    && (taken.isEmpty() || isSameChannel(taken.get(0), next.delivery))) {
+                    && (taken.isEmpty() || isSameChannel(taken.getFirst(), next.delivery))) {
                 Delivery again = again(next.delivery, now, now + request.visibilityTimeoutMillis());
                 long until = again.receipt().visibleAt();
                 inFlight.put(ReceiveKey.of(again.receipt()), new InFlight(next, account, until));
@@ -173,7 +173,7 @@ public final class DuplicateStore implements AccountState {
         if (again != null) {
             originals.computeIfPresent(
                     ReceiveKey.of(again.before.delivery.receipt()),
-                    (name, original) -> new Original(original.account, original.until, true));
+                    (_, original) -> new Original(original.account, original.until, true));
         }
         return again != null;
     }

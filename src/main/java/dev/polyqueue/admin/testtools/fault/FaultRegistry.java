@@ -109,7 +109,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
             return faults;
         }
         List<Delivery> messages = call.notes().entries().deliveries();
-        Fault ofMessages = messages.isEmpty() ? null : byDelivery.getIfPresent(messages.get(0));
+        Fault ofMessages = messages.isEmpty() ? null : byDelivery.getIfPresent(messages.getFirst());
         return call.notes().faultId() == null && ofMessages == null
                 ? List.of()
                 : faults.stream()
@@ -127,7 +127,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
         if (counted.isEmpty()) {
             fault.answered(); // the receive keeps waiting, and cannot be identified later
         } else {
-            byDelivery.put(counted.get(0), fault);
+            byDelivery.put(counted.getFirst(), fault);
         }
         return counted;
     }
@@ -135,7 +135,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
     /** A mapping's receive is no request, whose end the journal would report. */
     @Override
     public void received(List<Delivery> deliveries) {
-        Fault fault = all.isEmpty() ? null : byDelivery.getIfPresent(deliveries.get(0));
+        Fault fault = all.isEmpty() ? null : byDelivery.getIfPresent(deliveries.getFirst());
         if (fault != null) {
             fault.answered();
         }
@@ -167,7 +167,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
 
     @Override
     public void clear() {
-        remove(fault -> true);
+        remove(_ -> true);
         interferesUntil.clear();
     }
 
@@ -194,7 +194,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
                 CompletableFuture<R> outcome = after(fault, worker, () -> run(fault, call, action));
                 if (!fault.delay().isZero() && !isReceive(call)) {
                     delayed.put(call, fault);
-                    outcome.whenComplete((value, failure) -> delayed.remove(call));
+                    outcome.whenComplete((_, _) -> delayed.remove(call));
                 }
                 return outcome;
             }
@@ -225,7 +225,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
     private static <R> CompletableFuture<R> after(
             Fault fault, Executor worker, Supplier<CompletableFuture<? extends R>> next) {
         Supplier<CompletableFuture<R>> step = () -> next.get().thenApply(result -> result);
-        return fault.delay().isZero() ? step.get() : fault.pause().thenComposeAsync(over -> step.get(), worker);
+        return fault.delay().isZero() ? step.get() : fault.pause().thenComposeAsync(_ -> step.get(), worker);
     }
 
     private <R> CompletableFuture<? extends R> run(
@@ -244,7 +244,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
     private static <R> CompletableFuture<? extends R> withFailedEntries(
             Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
         call.notes().entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
-        return action.get().whenComplete((result, failure) -> {
+        return action.get().whenComplete((_, _) -> {
             if (call.notes().entries().count() == null) { // the whole batch failed for another reason
                 undoHit(fault, call);
             }
@@ -256,15 +256,14 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
      * response, because the fault's test is over.
      */
     private <R> CompletableFuture<R> withoutResponse(Fault fault, ApiCall call, CompletableFuture<? extends R> result) {
-        return result.handle((value, failure) -> fault.isRemoved() && isReceive(call))
-                .thenCompose(keepResponse -> {
-                    if (!keepResponse) {
-                        failures.watch(result, "A request failed, and a fault has dropped its response");
-                        throw new ConnectionDroppedException();
-                    }
-                    undoHit(fault, call);
-                    return result.thenApply(value -> value);
-                });
+        return result.handle((_, _) -> fault.isRemoved() && isReceive(call)).thenCompose(keepResponse -> {
+            if (!keepResponse) {
+                failures.watch(result, "A request failed, and a fault has dropped its response");
+                throw new ConnectionDroppedException();
+            }
+            undoHit(fault, call);
+            return result.thenApply(value -> value);
+        });
     }
 
     private static void undoHit(Fault fault, ApiCall call) {
@@ -309,7 +308,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
         }
 
         <R> CompletableFuture<R> watch(CompletableFuture<? extends R> result, Executor worker) {
-            return result.handle((value, failure) -> Optional.ofNullable(end())).thenCompose(hit -> {
+            return result.handle((_, _) -> Optional.ofNullable(end())).thenCompose(hit -> {
                 if (hit.isPresent()) {
                     Fault late = hit.get();
                     boolean tooLate = late.effect().preventsAction()

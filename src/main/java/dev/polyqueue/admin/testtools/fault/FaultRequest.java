@@ -170,7 +170,7 @@ public record FaultRequest(
                     "Specify what the fault does: exactly one of error, drop, duplicate and reorder"
                             + " (with an optional delay), or just a delay");
         }
-        return effects.get(0);
+        return effects.getFirst();
     }
 
     private void checkTarget(Effect effect) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class FaultyDeliveryStore implements DeliveryStore {
 
     /** A callback for internal calls, whose results must not be reported as the client's. */
-    static final Consumer<List<Settled>> UNREPORTED = settled -> {};
+    static final Consumer<List<Settled>> UNREPORTED = _ -> {};
 
     private final DeliveryStore store;
     private final FaultRegistry faults;
@@ -129,7 +129,7 @@ final class FaultyDeliveryStore implements DeliveryStore {
             return store.delete(queue, receipts, rule, onCommit);
         }
         return store.delete(queue, receipts, rule, UNREPORTED)
-                .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
+                .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, _) -> {
                     List<Settled> all = IntStream.range(0, receipts.size())
                             .mapToObj(i -> isValid.test(receipts.get(i)) && duplicates.delete(receipts.get(i))
                                     ? Settled.DONE

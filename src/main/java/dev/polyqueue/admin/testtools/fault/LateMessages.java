@@ -100,7 +100,7 @@ final class LateMessages {
 
     private CompletableFuture<List<List<Delivery>>> claimNow(ClaimRequest request) {
         // Reports nothing, because no client has received the messages yet.
-        return store.claim(request.queue(), request.consumerGroup(), () -> request, unreported -> {})
+        return store.claim(request.queue(), request.consumerGroup(), () -> request, _ -> {})
                 .thenApply(ClaimResult::deliveriesByReceiver);
     }
 
@@ -114,7 +114,7 @@ final class LateMessages {
                 return CompletableFuture.completedFuture(
                         ClaimResult.empty(request).deliveriesByReceiver());
             }
-            Delivery first = deliveriesByReceiver.get(0).get(0);
+            Delivery first = deliveriesByReceiver.getFirst().getFirst();
             Fault fault = faults.hit(Effect.REORDER, request);
             if (fault == null) {
                 return deliver(first, request);
@@ -135,7 +135,7 @@ final class LateMessages {
 
     private List<List<Delivery>> overtake(Fault fault, List<List<Delivery>> deliveriesByReceiver) {
         List<List<Delivery>> result = new ArrayList<>(deliveriesByReceiver);
-        List<Delivery> first = faults.delivered(fault, result.isEmpty() ? List.of() : result.get(0));
+        List<Delivery> first = faults.delivered(fault, result.isEmpty() ? List.of() : result.getFirst());
         if (!first.isEmpty()) {
             result.set(0, first);
         }
@@ -186,7 +186,7 @@ final class LateMessages {
         return store.changeVisibility(
                         request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyDeliveryStore.UNREPORTED)
                 .thenCompose(settled -> {
-                    @Nullable Receipt receipt = settled.get(0).receipt();
+                    @Nullable Receipt receipt = settled.getFirst().receipt();
                     return receipt == null // visible again or gone: the clock was moved or the queue purged
                             ? claimNow(request)
                             : CompletableFuture.completedFuture(List.of(

@@ -28,8 +28,7 @@ public final class EventCursor {
     public synchronized List<MessageEvent> next() {
         long before = history.lastNumber();
         List<MessageEvent> events = history.read(accounts, account -> Math.max(position, start(account)));
-        position = Math.max(
-                before, events.isEmpty() ? 0 : events.get(events.size() - 1).number());
+        position = Math.max(before, events.isEmpty() ? 0 : events.getLast().number());
         return events;
     }
 

@@ -45,7 +45,7 @@ final class EventReader {
         }
         while (!chunks.isEmpty()
                 && !events.isEmpty()
-                && events.element().number() < chunks.get(0).firstNumber()) {
+                && events.element().number() < chunks.getFirst().firstNumber()) {
             forget(events.remove());
         }
         List<MessageEvent> found = new ArrayList<>();

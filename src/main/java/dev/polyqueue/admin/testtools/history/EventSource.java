@@ -91,7 +91,7 @@ public sealed interface EventSource {
 
         /** Whether this is a dead-letter queue that is part of its source queue, as in OCI. */
         public boolean isDeadLetterGroup() {
-            return !consumerGroups.isEmpty() && consumerGroups.get(0).isDeadLetterGroup();
+            return !consumerGroups.isEmpty() && consumerGroups.getFirst().isDeadLetterGroup();
         }
 
         @Override

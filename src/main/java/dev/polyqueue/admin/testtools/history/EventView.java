@@ -104,7 +104,7 @@ public record EventView(
         Subscription subscription = source instanceof InTopic in
                         && event.type() != EventType.PUBLISHED
                         && in.subscriptions().size() == 1
-                ? in.subscriptions().get(0)
+                ? in.subscriptions().getFirst()
                 : null;
         List<String> reasons = names.reasons(event);
         return new EventView(
@@ -116,7 +116,7 @@ public record EventView(
                 source.region(),
                 source instanceof InQueue ? names.displayName(source) : null,
                 source instanceof InQueue in ? in.queue().key().name() : null,
-                consumerGroups.size() == 1 ? consumerGroups.get(0) : null,
+                consumerGroups.size() == 1 ? consumerGroups.getFirst() : null,
                 consumerGroups.size() > 1 ? consumerGroups : null,
                 inTopic ? names.name(source) : null,
                 subscription == null ? null : subscription.name(),
@@ -179,7 +179,7 @@ public record EventView(
         if (event.type() == EventType.DEAD_LETTERED
                 && event.source() instanceof InQueue in
                 && !in.consumerGroups().isEmpty()) {
-            int max = in.queue().maxReceiveCount(in.consumerGroups().get(0));
+            int max = in.queue().maxReceiveCount(in.consumerGroups().getFirst());
             return max == 0 ? null : max;
         }
         return null;

@@ -191,7 +191,7 @@ public final class History implements AccountState, ServerState {
     }
 
     private synchronized void stopListening(String name, Runnable action) {
-        listeners.computeIfPresent(name, (key, actions) -> {
+        listeners.computeIfPresent(name, (_, actions) -> {
             List<Runnable> others =
                     actions.stream().filter(each -> each != action).toList();
             return others.isEmpty() ? null : others;
@@ -268,7 +268,7 @@ public final class History implements AccountState, ServerState {
     }
 
     private Account account(String name) {
-        Account account = accounts.computeIfAbsent(name, added -> new Account());
+        Account account = accounts.computeIfAbsent(name, _ -> new Account());
         if (accounts.size() > MAX_ACCOUNTS) {
             Iterator<Account> leastRecentlyUsed = accounts.values().iterator();
             remove(leastRecentlyUsed.next().log);

@@ -85,7 +85,7 @@ public record MessageEvent(
             return null;
         }
         return source instanceof InTopic in
-                ? SubscriptionAttributes.of(in.subscriptions().get(0)).protocol()
+                ? SubscriptionAttributes.of(in.subscriptions().getFirst()).protocol()
                 : SubscriptionProtocol.SMS;
     }
 

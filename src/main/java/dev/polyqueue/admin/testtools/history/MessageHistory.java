@@ -41,7 +41,7 @@ public final class MessageHistory {
      * @param group the consumer group or dead-letter group that it is or was in
      */
     public List<EventView> of(Queue queue, ConsumerGroup group, long messageId) {
-        List<MessageEvent> all = history.read(Set.of(queue.account()), name -> 0);
+        List<MessageEvent> all = history.read(Set.of(queue.account()), _ -> 0);
         MessageLinks links = new MessageLinks(all, names);
         List<MessageEvent> events = linked(all, links, messageId)
                 .filter(event -> !(event.source() instanceof InQueue in)
@@ -64,7 +64,7 @@ public final class MessageHistory {
 
     /** Returns what a message contained, unless it was sent before the server started or has been forgotten. */
     public Optional<TracedMessage> content(Queue queue, long messageId) {
-        return history.read(Set.of(queue.account()), name -> 0).stream()
+        return history.read(Set.of(queue.account()), _ -> 0).stream()
                 .filter(event -> event.type() != EventType.DEDUPLICATED
                         && event.message().id() == messageId)
                 .map(event -> event.asDelivered().message())
@@ -117,7 +117,7 @@ public final class MessageHistory {
                         && destination
                                 .queue()
                                 .key()
-                                .equals(in.topic().queueOf(in.subscriptions().get(0)))
+                                .equals(in.topic().queueOf(in.subscriptions().getFirst()))
                         && Arrays.equals(body, event.message().body()))
                 .map(event -> event.message().id())
                 .collect(Collectors.toSet());
@@ -131,7 +131,7 @@ public final class MessageHistory {
     /** Returns a subscription's latest push and skip events, oldest first, without the messages' content. */
     public List<EventView> latest(Topic topic, Subscription subscription, int limit) {
         Predicate<Subscription> isIt = each -> each.id() == subscription.id();
-        List<MessageEvent> events = history.read(Set.of(topic.account()), name -> 0).stream()
+        List<MessageEvent> events = history.read(Set.of(topic.account()), _ -> 0).stream()
                 .filter(event -> event.type() != EventType.PUBLISHED
                         && event.source() instanceof InTopic in
                         && in.topic().id() == topic.id()
@@ -191,7 +191,7 @@ public final class MessageHistory {
      * @param messageId the ID as its API shows it
      */
     public List<EventView> of(String account, String messageId, int limit) {
-        List<MessageEvent> all = history.read(Set.of(account), name -> 0);
+        List<MessageEvent> all = history.read(Set.of(account), _ -> 0);
         List<MessageEvent> events = all.stream()
                 .filter(event -> messageId.equals(names.messageId(event)))
                 .limit(1)

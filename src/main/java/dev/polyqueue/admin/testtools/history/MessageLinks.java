@@ -39,7 +39,7 @@ final class MessageLinks {
             } else if (isDeadLetteredPush(event) && event.source() instanceof InTopic in) {
                 long published = publishedAt.getOrDefault(event.message().id(), 0L);
                 QueueKey target =
-                        in.topic().deadLetterQueueOf(in.subscriptions().get(0));
+                        in.topic().deadLetterQueueOf(in.subscriptions().getFirst());
                 candidates.stream()
                         .filter(sent -> sent.number() > published)
                         .filter(sent -> ((InQueue) sent.source()).queue().key().equals(target))

@@ -37,7 +37,7 @@ final class PendingMessages {
             if (event.type().isEnd()) {
                 remove(group, message);
             } else {
-                groups.computeIfAbsent(group, added -> new HashMap<>()).put(key(message), event);
+                groups.computeIfAbsent(group, _ -> new HashMap<>()).put(key(message), event);
             }
         }
     }
@@ -74,7 +74,7 @@ final class PendingMessages {
 
     /** Removes empty maps too, because a map never shrinks and iterating takes as long as it once was large. */
     private void remove(Group group, TracedMessage message) {
-        groups.computeIfPresent(group, (same, messages) -> {
+        groups.computeIfPresent(group, (_, messages) -> {
             messages.remove(key(message));
             return messages.isEmpty() ? null : messages;
         });

@@ -7,7 +7,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ final class ReceiveTracker {
 
     private final ClockRegistry clocks;
     private final BiPredicate<String, Long> faultSince;
-    private final Map<Key, Timeout> open = new LinkedHashMap<>();
+    private final SequencedMap<Key, Timeout> open = new LinkedHashMap<>();
 
     /** @param faultSince whether a fault has interfered with an account since a {@link System#nanoTime} */
     ReceiveTracker(ClockRegistry clocks, BiPredicate<String, Long> faultSince) {
@@ -82,7 +82,7 @@ final class ReceiveTracker {
                 new Timeout(
                         messageId, receipt.visibleAt(), isChanged, clocks.setting(account), System.nanoTime(), false));
         if (open.size() > MAX_RECEIVES) {
-            open.remove(open.keySet().iterator().next());
+            open.pollFirstEntry();
         }
     }
 

@@ -84,7 +84,7 @@ final class SmsRecorder implements SmsOutbox {
     private static Selection keyOf(MessageEvent event) {
         EventSource source = event.source();
         return new Selection(
-                source.account(), source.region(), source.endpoints().get(0));
+                source.account(), source.region(), source.endpoints().getFirst());
     }
 
     private static List<Sms> latest(List<MessageEvent> events) {
@@ -97,11 +97,11 @@ final class SmsRecorder implements SmsOutbox {
             if (body != null) {
                 SubscriptionArn subscription = source instanceof InTopic in
                         ? SubscriptionArn.of(
-                                in.topic().key(), in.subscriptions().get(0).name())
+                                in.topic().key(), in.subscriptions().getFirst().name())
                         : null;
                 messages.add(new Sms(
                         message.id(),
-                        source.endpoints().get(0),
+                        source.endpoints().getFirst(),
                         subscription,
                         new SnsMessage(new Publication.Draft(body, message.attributes(), null, ""))));
                 bytes += ENTRY_BYTES

@@ -59,12 +59,11 @@ public final class SourceNameResolver {
 
     /** The name of the queue or the topic, or the phone number. */
     public String name(EventSource source) {
-        if (source instanceof ToPhone to) {
-            return to.phoneNumber();
-        }
-        return source instanceof InQueue in
-                ? apis.queueName(in.queue()) + suffix(in)
-                : ((InTopic) source).topic().key().name();
+        return switch (source) {
+            case ToPhone to -> to.phoneNumber();
+            case InQueue in -> apis.queueName(in.queue()) + suffix(in);
+            case InTopic in -> in.topic().key().name();
+        };
     }
 
     /** A name that is unique within the queue's API and region: in OCI, the last part of its OCID. */
@@ -83,7 +82,7 @@ public final class SourceNameResolver {
         return source.consumerGroups().size() == 1
                 ? apis.of(source.queue())
                         .deadLetterQueueName(
-                                source.queue(), source.consumerGroups().get(0))
+                                source.queue(), source.consumerGroups().getFirst())
                 : apis.queueName(source.queue()) + DEAD_LETTERS;
     }
 
@@ -253,9 +252,7 @@ public final class SourceNameResolver {
                             .map(skip -> whySkipped(skip, true))
                             .orElse(List.of());
                 case DROPPED ->
-                    skip(event, group -> true)
-                            .map(skip -> whySkipped(skip, true))
-                            .orElse(detail);
+                    skip(event, _ -> true).map(skip -> whySkipped(skip, true)).orElse(detail);
                 case SKIPPED -> whySkipped(event, false);
                 case RECEIVED -> List.of();
                 default -> detail;
@@ -271,7 +268,7 @@ public final class SourceNameResolver {
         Publication.Draft draft = new Publication.Draft(body, event.message().attributes(), event.detail(), "");
         List<Subscription> skipped = in.subscriptions();
         if (skipped.size() == 1) {
-            return List.of(whySkipped(in, skipped.get(0), draft));
+            return List.of(whySkipped(in, skipped.getFirst(), draft));
         }
         int others = skipped.size() - MAX_REASONS;
         return Stream.concat(
@@ -327,20 +324,20 @@ public final class SourceNameResolver {
      * (subscription mail)".
      */
     public String label(EventSource source) {
-        if (source instanceof ToPhone to) {
-            return "SMS to " + to.phoneNumber();
-        }
-        if (source instanceof InTopic in) {
-            return "topic " + name(in)
-                    + (in.subscriptions().size() == 1 ? inBrackets("subscription", subscriptions(in)) : "");
-        }
-        InQueue in = (InQueue) source;
-        boolean namesGroup = in.queue().consumerGroups().size() > 1 && !in.isDeadLetterGroup();
-        return displayName(in) + (namesGroup ? inBrackets("consumer group", consumerGroups(in)) : "");
+        return switch (source) {
+            case ToPhone to -> "SMS to " + to.phoneNumber();
+            case InTopic in ->
+                "topic " + name(in)
+                        + (in.subscriptions().size() == 1 ? inBrackets("subscription", subscriptions(in)) : "");
+            case InQueue in -> {
+                boolean namesGroup = in.queue().consumerGroups().size() > 1 && !in.isDeadLetterGroup();
+                yield displayName(in) + (namesGroup ? inBrackets("consumer group", consumerGroups(in)) : "");
+            }
+        };
     }
 
     private static String inBrackets(String kind, List<String> names) {
-        return names.size() == 1 ? " (" + kind + " " + names.get(0) + ")" : "";
+        return names.size() == 1 ? " (" + kind + " " + names.getFirst() + ")" : "";
     }
 
     /** The event's message ID as its API shows it; null if unknown. */

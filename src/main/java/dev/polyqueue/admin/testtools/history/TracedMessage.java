@@ -84,7 +84,7 @@ public final class TracedMessage {
                 for (EventSource source : event.source().split()) {
                     copies.compute(
                             source.identity(),
-                            (identity, before) ->
+                            (_, before) ->
                                     before == null ? MessageCopy.first(source, event) : before.after(source, event));
                 }
             }

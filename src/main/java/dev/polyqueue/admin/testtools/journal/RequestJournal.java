@@ -93,7 +93,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         List<Fault> hitBy = faults.thatHit(call);
         String fault = call.notes().faultId() != null || hitBy.isEmpty()
                 ? call.notes().faultId()
-                : hitBy.get(0).id();
+                : hitBy.getFirst().id();
         boolean isReceive = apis.get().isReceive(call.api(), call.action());
         CallEntries entries = call.notes().entries();
         Integer count = entries.count();
@@ -103,7 +103,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                 ? null
                 : responseError != null || entries.failures().isEmpty()
                         ? responseError
-                        : entries.failures().get(0);
+                        : entries.failures().getFirst();
         String message = error == null ? null : Redaction.message(error);
         String queue = Redaction.name(call.knownQueueName());
         String shownQueue = Redaction.name(call.shownQueueName());
@@ -154,7 +154,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     private String accountOf(ApiCall call) {
         try {
             return call.account();
-        } catch (RuntimeException refused) { // the request failed because its account is invalid
+        } catch (RuntimeException _) { // the request failed because its account is invalid
             return apis.get().of(call.api().provider()).defaultAccount();
         }
     }
@@ -162,7 +162,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     private static @Nullable String regionOf(ApiCall call) {
         try {
             return call.region();
-        } catch (RuntimeException refused) { // as in accountOf
+        } catch (RuntimeException _) { // as in accountOf
             return null;
         }
     }
@@ -334,7 +334,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
             }
         }
         List<String> lines = new ArrayList<>();
-        latestFirst.values().forEach(request -> lines.add(0, request.describe()));
+        latestFirst.values().forEach(request -> lines.addFirst(request.describe()));
         return lines;
     }
 }

@@ -156,7 +156,7 @@ final class RequestLog {
 
     /** Records that a client is using the account now. */
     void use(String account, boolean receives) {
-        Usage usage = usages.computeIfAbsent(account, unknown -> new Usage());
+        Usage usage = usages.computeIfAbsent(account, _ -> new Usage());
         usage.lastUseNanos = System.nanoTime();
         usage.received |= receives;
     }

@@ -68,7 +68,7 @@ final class OrphanedTriggerReaper implements MappingObserver {
                 : functions.current().handlerId(mapping).orElse(null);
         if (id != null && suspects.add(id)) {
             failures.watch(
-                    pool.run(() -> removeIfGone(mapping, id)).whenComplete((done, failure) -> suspects.remove(id)),
+                    pool.run(() -> removeIfGone(mapping, id)).whenComplete((_, _) -> suspects.remove(id)),
                     "Cannot check whether a trigger's handler is gone");
         }
     }
@@ -78,8 +78,7 @@ final class OrphanedTriggerReaper implements MappingObserver {
         // A function that is gone has the default endpoint, which must get no dry run: it might run a function.
         database.call(() -> endpoints
                         .find(mapping.function())
-                        .filter(endpoint ->
-                                functions.current().handlerId(mapping).equals(Optional.of(id))))
+                        .filter(_ -> functions.current().handlerId(mapping).equals(Optional.of(id))))
                 .flatMap(endpoint -> Futures.await(invoker.dryRun(endpoint.url().toString())))
                 .ifPresent(why -> database.run(() -> remove(mapping, id, why)));
     }

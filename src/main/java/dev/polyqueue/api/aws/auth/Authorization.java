@@ -96,7 +96,7 @@ record Authorization(
             return standard == null
                     ? null
                     : TIMESTAMP.format(DateTimeFormatter.RFC_1123_DATE_TIME.parse(standard, Instant::from));
-        } catch (DateTimeException basicFormat) {
+        } catch (DateTimeException _) {
             return standard;
         }
     }
@@ -158,7 +158,7 @@ record Authorization(
     Instant instant() {
         try {
             return TIMESTAMP.parse(timestamp, Instant::from);
-        } catch (DateTimeException malformed) {
+        } catch (DateTimeException _) {
             throw AwsError.INCOMPLETE_SIGNATURE.exception("Date must be in ISO-8601 'basic format'. Got '" + timestamp
                     + "'. See http://en.wikipedia.org/wiki/ISO_8601");
         }

@@ -57,7 +57,7 @@ record CanonicalRequest(
         for (String part : path.split("/")) {
             if (part.equals("..")) {
                 if (!parts.isEmpty()) {
-                    parts.remove(parts.size() - 1);
+                    parts.removeLast();
                 }
             } else if (!part.isEmpty() && !part.equals(".")) {
                 parts.add(part);
@@ -109,7 +109,7 @@ record CanonicalRequest(
     static String decode(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.ISO_8859_1);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return text;
         }
     }

@@ -68,8 +68,8 @@ final class Application {
         List<String> names = pathNames(file);
         return names.stream()
                 .filter(name -> !taken.contains(name))
-                .reduce((outer, inner) -> inner)
-                .orElse(StringUtils.defaultIfEmpty(names.get(names.size() - 1), "stack"));
+                .reduce((_, inner) -> inner)
+                .orElse(StringUtils.defaultIfEmpty(names.getLast(), "stack"));
     }
 
     private static List<String> pathNames(String file) {

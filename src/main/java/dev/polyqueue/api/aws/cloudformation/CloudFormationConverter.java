@@ -86,8 +86,8 @@ public final class CloudFormationConverter implements TemplateConverter {
         String account = Objects.requireNonNullElse(accounts.accountFor(settings.account(), true), settings.account());
         Map<String, String> supplied = new HashMap<>(usesServerValues ? settings.templateParameterValues() : Map.of());
         supplied.putAll(parameters);
-        supplied.replaceAll((key, value) -> unquote(value));
-        Location first = Location.of(files.get(0).location().file());
+        supplied.replaceAll((_, value) -> unquote(value));
+        Location first = Location.of(files.getFirst().location().file());
         Findings findings = new Findings(problems);
         int before = problems.count();
         List<Value> templates =
@@ -129,7 +129,7 @@ public final class CloudFormationConverter implements TemplateConverter {
             }
         } catch (TemplateException e) {
             problems.add(e.location(), e.getMessage());
-        } catch (StackOverflowError deep) {
+        } catch (StackOverflowError _) {
             problems.add(first, "the template is nested too deeply to be read");
         }
         return refused;

@@ -32,7 +32,7 @@ final class Exports {
             Resource output = new Resource(template, id, "Output", body.location(), body);
             byId.put(id, output);
             if (name != null && output.mayExist()) {
-                findings.reportUnlessMissing(() -> output.exact().text(name), missing -> {})
+                findings.reportUnlessMissing(() -> output.exact().text(name), _ -> {})
                         .ifPresent(text -> add(text, output, findings));
             }
         });

@@ -76,7 +76,7 @@ final class InvokePermissions {
                 readPermissions(subscriptions);
                 subscriptions.forEach(subscription -> check(subscription, blocked, findings));
             }
-        } catch (TemplateException unreadable) {
+        } catch (TemplateException _) {
             // What cannot be read might grant the permission, and the templates load without it
         }
         return blocked;
@@ -205,7 +205,7 @@ final class InvokePermissions {
     }
 
     private void allow(String function, String topic) {
-        allowed.computeIfAbsent(function, first -> new HashSet<>()).add(topic);
+        allowed.computeIfAbsent(function, _ -> new HashSet<>()).add(topic);
     }
 
     private boolean allows(String function, String topic) {

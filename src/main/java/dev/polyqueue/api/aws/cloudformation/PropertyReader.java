@@ -41,7 +41,7 @@ record PropertyReader(Findings findings) {
                                     FREE_TEXT.contains(key) ? Yaml11.readOperands(resolved) : Yaml11.read(resolved))
                             .orElse(null);
             if (valid.contains(key)) {
-                copied.compute(key, (same, absent) -> Value.isNothing(value) ? null : value);
+                copied.compute(key, (_, _) -> Value.isNothing(value) ? null : value);
             } else if (NOT_COPIED.contains(key) || !isEmpty(value)) {
                 findings.error(written.location(), Section.unknownKey(key, what, valid));
             }

@@ -32,13 +32,13 @@ record QueueFileWriter(Translation translation, Findings findings) {
         Map<Key, Set<String>> senders = topicsByQueue(parts);
         byKey.forEach((key, own) -> {
             List<Value> section = switch (key.kind()) {
-                case QUEUE -> own.get(0) instanceof Part.Declared ? queues : externalQueues;
+                case QUEUE -> own.getFirst() instanceof Part.Declared ? queues : externalQueues;
                 case TOPIC -> topics;
                 case FUNCTION -> functions;
             };
-            if (own.get(0) instanceof Part.Declared declared) {
+            if (own.getFirst() instanceof Part.Declared declared) {
                 section.add(entry(key, declared.settings(), own));
-            } else if (own.get(0) instanceof Part.Needed needed) {
+            } else if (own.getFirst() instanceof Part.Needed needed) {
                 section.add(entry(key, assume(needed, own, senders.getOrDefault(key, Set.of())), own));
             }
         });
@@ -72,7 +72,7 @@ record QueueFileWriter(Translation translation, Findings findings) {
         Map<Key, Set<String>> found = new HashMap<>();
         for (Part.Child each : Part.only(Part.Child.class, parts).toList()) {
             queuesOf(each.entry())
-                    .map(arn -> found.computeIfAbsent(new Key(Kind.QUEUE, arn.resource()), first -> new TreeSet<>()))
+                    .map(arn -> found.computeIfAbsent(new Key(Kind.QUEUE, arn.resource()), _ -> new TreeSet<>()))
                     .forEach(arns -> arns.add(translation.arn("sns", each.key().name())));
         }
         return found;
@@ -91,14 +91,16 @@ record QueueFileWriter(Translation translation, Findings findings) {
         List<Value> children = new ArrayList<>();
         for (Part part : own.subList(1, own.size())) { // the settings are the first part's
             Location at = part.source().location();
-            if (part instanceof Part.Declared) {
-                findings.error(at, "the name " + key.name() + " is already used at " + settings.location());
-            } else if (part instanceof Part.Child child) {
-                children.add(child.entry());
-            } else if (part instanceof Part.Policy policy
-                    && policy.document() != null
-                    && keys.put("Policy", policy.document()) != null) {
-                findings.warn(at, part.source().id() + " replaces another policy. On AWS, only one of them applies");
+            switch (part) {
+                case Part.Declared _ ->
+                    findings.error(at, "the name " + key.name() + " is already used at " + settings.location());
+                case Part.Child child -> children.add(child.entry());
+                case Part.Policy(Key _, Resource source, Value document) -> {
+                    if (document != null && keys.put("Policy", document) != null) {
+                        findings.warn(at, source.id() + " replaces another policy. On AWS, only one of them applies");
+                    }
+                }
+                case Part.Needed _, Part.Consumed _ -> {}
             }
         }
         if (!children.isEmpty()) {

@@ -128,7 +128,7 @@ record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Funct
             }
             if (!isEmulated(protocol) && SubscriptionSyntax.isMalformed(protocol, Value.text(address))) {
                 // Skips it if it comes from a default. Otherwise it is refused when the queue file is read
-                var unused = owner.resolver(Mode.NO_DEFAULTS).resolve(endpoint);
+                var _ = owner.resolver(Mode.NO_DEFAULTS).resolve(endpoint);
             }
             keys.put("Endpoint", address);
             if (protocol.equals("lambda")) {

@@ -122,7 +122,7 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
         if (!(value instanceof Entries mapping) || mapping.entries().size() != 1) {
             return null;
         }
-        String key = mapping.entries().get(0).key();
+        String key = mapping.entries().getFirst().key();
         if (key.equals("Ref") || key.equals("!Ref")) {
             return "Ref";
         }
@@ -130,7 +130,7 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
     }
 
     static Value argumentOf(Value call) {
-        return ((Entries) call).entries().get(0).value();
+        return ((Entries) call).entries().getFirst().value();
     }
 
     static boolean isPlainMapping(Value value) {
@@ -546,7 +546,7 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
             String name = template.once(
                     "the name of " + resource.id(), at, () -> resource.exact().optionalText(written));
             return name.isEmpty() ? resource.uniqueId() : name;
-        } catch (TemplateException notNeeded) {
+        } catch (TemplateException _) {
             return resource.uniqueId();
         }
     }

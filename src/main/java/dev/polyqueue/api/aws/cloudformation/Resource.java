@@ -116,7 +116,7 @@ record Resource(Template template, String id, String type, Location location, Va
     boolean mayExist() {
         try {
             return exists();
-        } catch (TemplateException unknown) {
+        } catch (TemplateException _) {
             return true;
         }
     }

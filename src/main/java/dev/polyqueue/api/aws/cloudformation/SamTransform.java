@@ -182,7 +182,7 @@ final class SamTransform {
             return "";
         }
         List<Value> path = Value.oneOrMore(Resolver.argumentOf(value));
-        return path.isEmpty() ? "" : StringUtils.substringBefore(Value.text(path.get(0)), '.');
+        return path.isEmpty() ? "" : StringUtils.substringBefore(Value.text(path.getFirst()), '.');
     }
 
     static Map<String, String> arnOf(String id) {

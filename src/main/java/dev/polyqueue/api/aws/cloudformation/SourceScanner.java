@@ -43,8 +43,8 @@ record SourceScanner(Template template, Set<Part.Key> created) {
         }
         if (!functions.isEmpty()) {
             findings.warn(
-                    functions.get(0).location(),
-                    sends(functions.get(0)) + " only after an asynchronous invocation, and Polyqueue never does"
+                    functions.getFirst().location(),
+                    sends(functions.getFirst()) + " only after an asynchronous invocation, and Polyqueue never does"
                             + (functions.size() == 1 ? "" : ". The same goes for " + (functions.size() - 1) + " more")
                             + ". Failed messages from an SQS trigger need a RedrivePolicy on their queue instead");
         }
@@ -69,7 +69,7 @@ record SourceScanner(Template template, Set<Part.Key> created) {
         try {
             value = template.resolver(Mode.GUESSES).evaluate(written);
             members = template.members(value);
-        } catch (TemplateException irrelevant) {
+        } catch (TemplateException _) {
             return; // nothing that is created depends on it
         }
         if (value instanceof Value.Entries) {

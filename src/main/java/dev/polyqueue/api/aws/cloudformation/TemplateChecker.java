@@ -44,7 +44,7 @@ record TemplateChecker(Findings findings) {
 
     private void checkGlobals(@Nullable Value globals) {
         if (globals != null) {
-            checkKeys(globals, "Globals", List.of("Function"), "Function", Schema.SAM_FUNCTION, key -> false);
+            checkKeys(globals, "Globals", List.of("Function"), "Function", Schema.SAM_FUNCTION, _ -> false);
             checkProperties(globals.at("Function"), "Globals.Function", Schema.SAM_FUNCTION);
             checkEnvironment(globals.at("Function", "Environment"), "Function");
         }
@@ -68,14 +68,14 @@ record TemplateChecker(Findings findings) {
                     "the logical ID " + quote(resource.key()) + " must consist of letters and digits");
         }
         boolean isSam = type.startsWith("AWS::Serverless::"); // SAM ignores unknown attributes
-        checkKeys(body, "a resource", Schema.ATTRIBUTES, PROPERTIES, properties, key -> !isSam);
+        checkKeys(body, "a resource", Schema.ATTRIBUTES, PROPERTIES, properties, _ -> !isSam);
         for (Value given : Resolver.branches(body.at(PROPERTIES))) {
             checkProperties(given, type, properties);
             checkEnvironment(given.at("Environment"), PROPERTIES);
             if (type.equals(Resource.SAM_FUNCTION)) {
                 Resolver.branches(given.at("Events")).forEach(this::checkEvents);
             } else if (given.at("Tags") instanceof Value.Items tags) {
-                tags.values().forEach(tag -> checkKeys(tag, "a tag", List.of("Key", "Value"), key -> true));
+                tags.values().forEach(tag -> checkKeys(tag, "a tag", List.of("Key", "Value"), _ -> true));
             }
         }
     }
@@ -116,7 +116,7 @@ record TemplateChecker(Findings findings) {
         if (properties == null) {
             if (!type.isEmpty() && !Schema.EVENT_TYPES.contains(type)) {
                 Schema.EVENTS.entrySet().stream()
-                        .filter(known -> body.at(PROPERTIES, known.getValue().get(0)) != null)
+                        .filter(known -> body.at(PROPERTIES, known.getValue().getFirst()) != null)
                         .map(Map.Entry::getKey)
                         .sorted()
                         .findFirst()
@@ -127,11 +127,11 @@ record TemplateChecker(Findings findings) {
             return;
         }
         int before = findings.errorCount();
-        checkKeys(body, "an event", EVENT_KEYS, PROPERTIES, properties, key -> false);
+        checkKeys(body, "an event", EVENT_KEYS, PROPERTIES, properties, _ -> false);
         Value given = body.at(PROPERTIES);
         checkProperties(given, "an " + type + " event", properties);
-        checkKeys(body.at(PROPERTIES, "SqsSubscription"), "SqsSubscription", Schema.SQS_SUBSCRIPTION, key -> false);
-        String required = properties.get(0);
+        checkKeys(body.at(PROPERTIES, "SqsSubscription"), "SqsSubscription", Schema.SQS_SUBSCRIPTION, _ -> false);
+        String required = properties.getFirst();
         if (findings.errorCount() == before && !isComputed(given) && body.at(PROPERTIES, required) == null) {
             findings.error(event.location(), event.key() + " requires the property " + quote(required));
         }
@@ -145,7 +145,7 @@ record TemplateChecker(Findings findings) {
                 checkIsMapping(entry.value(), VARIABLES);
                 entries(entry.value()).forEach(variable -> checkVariable(variable, parent));
             } else if (Spelling.isAlike(entry.key(), VARIABLES)) {
-                checkKey(entry, "Environment", List.of(VARIABLES), key -> true);
+                checkKey(entry, "Environment", List.of(VARIABLES), _ -> true);
             } else if (!reportIfStray(entry)) {
                 reportIndentation(entry, Schema.SAM_FUNCTION.contains(entry.key()) ? parent : VARIABLES);
             }
@@ -184,7 +184,7 @@ record TemplateChecker(Findings findings) {
     }
 
     private void checkSpelling(Value mapping, String what, List<String> valid) {
-        checkKeys(mapping, what, valid, key -> false);
+        checkKeys(mapping, what, valid, _ -> false);
     }
 
     private void checkKeys(@Nullable Value mapping, String what, List<String> valid, Predicate<String> isWrong) {

@@ -57,7 +57,7 @@ final class TemplateException extends RuntimeException {
     }
 
     static <T> Optional<T> attempt(Supplier<@Nullable T> step) {
-        return attempt(step, ignored -> {});
+        return attempt(step, _ -> {});
     }
 
     boolean isMissingValue() {

@@ -45,7 +45,7 @@ final class Translation {
         for (Deployment stack : stacks) {
             if (!stack.equals(test)) {
                 deployments
-                        .computeIfAbsent(stack.account(), first -> new HashSet<>())
+                        .computeIfAbsent(stack.account(), _ -> new HashSet<>())
                         .add(stack.region());
                 regions.add(stack.region());
             }
@@ -117,23 +117,27 @@ final class Translation {
     }
 
     private Value of(Value value, boolean isPolicy) {
-        if (value instanceof Value.Entries mapping) {
-            return new Value.Entries(
-                    value.location(),
-                    mapping.entries().stream()
-                            .map(entry -> new Value.Entry(
-                                    entry.location(),
-                                    entry.key(),
-                                    of(entry.value(), isPolicy || entry.key().equals("Policy"))))
-                            .toList());
-        }
-        if (value instanceof Value.Items list) {
-            return new Value.Items(
-                    value.location(),
-                    list.values().stream().map(item -> of(item, isPolicy)).toList());
-        }
-        String text = Value.text(value);
-        String translated = isPolicy ? ofPolicy(text) : ofAddresses(text);
-        return translated.equals(text) ? value : Value.of(value.location(), translated);
+        return switch (value) {
+            case Value.Entries mapping ->
+                new Value.Entries(
+                        value.location(),
+                        mapping.entries().stream()
+                                .map(entry -> new Value.Entry(
+                                        entry.location(),
+                                        entry.key(),
+                                        of(
+                                                entry.value(),
+                                                isPolicy || entry.key().equals("Policy"))))
+                                .toList());
+            case Value.Items list ->
+                new Value.Items(
+                        value.location(),
+                        list.values().stream().map(item -> of(item, isPolicy)).toList());
+            case Value.Scalar _ -> {
+                String text = Value.text(value);
+                String translated = isPolicy ? ofPolicy(text) : ofAddresses(text);
+                yield translated.equals(text) ? value : Value.of(value.location(), translated);
+            }
+        };
     }
 }

@@ -28,7 +28,7 @@ final class Variables {
         Consumer<TemplateException> unreadable = failure -> putUnresolved(TemplateResource.UNNAMED, failure);
         attempt(() -> function.global("Environment"), unreadable).ifPresent(this::read);
         attempt(() -> function.property("Environment"), unreadable).ifPresent(this::read);
-        resolved.replaceAll((name, text) -> translate.apply(text));
+        resolved.replaceAll((_, text) -> translate.apply(text));
     }
 
     TemplateResource toResource(String id, String name, int timeoutSeconds) {

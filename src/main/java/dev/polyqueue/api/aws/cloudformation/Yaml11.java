@@ -42,10 +42,11 @@ final class Yaml11 {
 
     /** Reads the operands of a filter's {@code exists} and {@code numeric}, and keeps the texts that it matches. */
     static Value readOperands(Value filter) {
-        if (filter instanceof Entries mapping) {
-            return withValues(mapping, Yaml11::readOperands);
-        }
-        return filter instanceof Items list ? withItems(list, Yaml11::readOperands) : filter;
+        return switch (filter) {
+            case Entries mapping -> withValues(mapping, Yaml11::readOperands);
+            case Items list -> withItems(list, Yaml11::readOperands);
+            case Scalar _ -> filter;
+        };
     }
 
     /** An attribute may have an operator's name, so the value's form counts too. */

@@ -207,7 +207,7 @@ final class Conditions {
 
     /** @param terms one or two pairs of a comparison and a number. NaN fails every comparison */
     private static DoublePredicate range(JsonNode terms) {
-        DoublePredicate range = number -> true;
+        DoublePredicate range = _ -> true;
         for (int i = 0; i < terms.size(); i += 2) {
             double bound = JsonScalar.ofNumber(terms.path(i + 1).toString()).number();
             DoublePredicate comparison = switch (terms.path(i).stringValue()) {
@@ -226,7 +226,7 @@ final class Conditions {
         IpNetwork network;
         try {
             network = IpNetwork.parse(cidr);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             throw malformedNetwork(cidr);
         }
         return text -> ADDRESS.matcher(text).matches() && network.contains(text);

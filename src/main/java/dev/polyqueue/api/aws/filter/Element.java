@@ -109,7 +109,7 @@ public final class Element {
     }
 
     private static Element ofValue(JsonScalar value) {
-        return new Element((visitor, deadline) -> visitor.value(value), List.of());
+        return new Element((visitor, _) -> visitor.value(value), List.of());
     }
 
     private static Optional<Element> ofJson(String json, Predicate<JsonToken> start) {
@@ -122,7 +122,7 @@ public final class Element {
             return parser.nextToken() == null
                     ? Optional.of(indexed(json, index, ofText(() -> atValue(json))))
                     : Optional.empty();
-        } catch (JacksonException notJson) {
+        } catch (JacksonException _) {
             return Optional.empty();
         }
     }
@@ -182,7 +182,7 @@ public final class Element {
                 return value(parser);
             }
         });
-        return new Element((visitor, deadline) -> visitor.value(value.obtain()), List.of());
+        return new Element((visitor, _) -> visitor.value(value.obtain()), List.of());
     }
 
     private static void showSmallMember(String json, int start, Visitor parent, FilterDeadline deadline) {

@@ -36,7 +36,7 @@ public final class EventPattern {
     /** All APIs share this cache, so that their patterns have one bound in total. */
     private static final LoadingCache<Source, EventPattern> COMPILED = Caffeine.newBuilder()
             .maximumWeight(MAX_CACHED_BYTES)
-            .<Source, EventPattern>weigher((source, pattern) -> pattern.estimatedBytes)
+            .<Source, EventPattern>weigher((_, pattern) -> pattern.estimatedBytes)
             .executor(Runnable::run)
             .build(source -> new EventPattern(source.text(), source.dialect()));
 

@@ -32,7 +32,7 @@ record JsonScalar(boolean isString, String text, double number) {
             BigDecimal exact = new BigDecimal(text);
             double number = exact.doubleValue();
             return BigDecimal.valueOf(number).compareTo(exact) == 0 ? number : Double.NaN;
-        } catch (NumberFormatException outOfRange) {
+        } catch (NumberFormatException _) {
             return Double.NaN;
         }
     }

@@ -8,6 +8,7 @@ import dev.polyqueue.platform.spelling.Spelling;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -23,7 +24,7 @@ final class Mismatch {
 
     private final Conditions conditions;
     private final List<String> steps;
-    private final Set<String> values = new LinkedHashSet<>();
+    private final SequencedSet<String> values = new LinkedHashSet<>();
     private final Set<String> similarNames = new LinkedHashSet<>();
     private boolean accepted;
     private boolean onlyStrings = true;
@@ -52,10 +53,10 @@ final class Mismatch {
         if (values.isEmpty()) {
             found = "missing";
             nearMiss = isBody
-                    ? NearMiss.ofName(steps.get(steps.size() - 1), similarNames)
+                    ? NearMiss.ofName(steps.getLast(), similarNames)
                     : NearMiss.ofAttribute(path, document.names());
         } else {
-            found = quote(values.size() == 1 ? values.iterator().next() : values);
+            found = quote(values.size() == 1 ? values.getFirst() : values);
             nearMiss = nearMissOfValues();
         }
         return Optional.of("the %s %s is %s, but must match %s%s"

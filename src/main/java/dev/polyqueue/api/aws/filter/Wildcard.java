@@ -32,7 +32,7 @@ record Wildcard(List<String> parts) {
     }
 
     boolean matches(String text) {
-        String first = parts.get(0);
+        String first = parts.getFirst();
         String last = parts.get(wildcards());
         if (wildcards() == 0 || !text.startsWith(first)) {
             return text.equals(first);

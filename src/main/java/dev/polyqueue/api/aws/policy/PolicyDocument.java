@@ -72,6 +72,6 @@ public final class PolicyDocument {
     }
 
     private static Object oneOrAll(List<String> values) {
-        return values.size() == 1 ? values.get(0) : values;
+        return values.size() == 1 ? values.getFirst() : values;
     }
 }

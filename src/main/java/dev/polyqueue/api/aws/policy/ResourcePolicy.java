@@ -26,7 +26,7 @@ public final class ResourcePolicy {
             .executor(Runnable::run)
             .maximumWeight(MAX_CACHED_BYTES)
             .<String, ResourcePolicy>weigher(
-                    (json, policy) -> 2 * json.length() + JsonBody.countTokens(json) * TreeBudget.NODE_BYTES)
+                    (json, _) -> 2 * json.length() + JsonBody.countTokens(json) * TreeBudget.NODE_BYTES)
             .build(json -> new ResourcePolicy(PolicyElement.parse(json)));
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
 
@@ -242,7 +242,7 @@ public final class ResourcePolicy {
                                         comparison.substring("numeric".length()),
                                         new BigDecimal(actual).compareTo(new BigDecimal(value)));
                 };
-            } catch (IllegalArgumentException | DateTimeException malformed) {
+            } catch (IllegalArgumentException | DateTimeException _) {
                 return false;
             }
         }

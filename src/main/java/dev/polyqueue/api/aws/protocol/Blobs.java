@@ -17,7 +17,7 @@ public final class Blobs {
     public static byte[] decode(String text, String member) {
         try {
             return Base64.getDecoder().decode(text.replace("\r", "").replace("\n", ""));
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             throw AwsError.NOT_BASE64.exception(member);
         }
     }

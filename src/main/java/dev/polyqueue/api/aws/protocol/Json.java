@@ -120,9 +120,9 @@ public final class Json {
     /** Whether the text is exactly one JSON value. It can be as large as a message. */
     public static boolean isValid(String text) {
         try {
-            readStrings(text, name -> false);
+            readStrings(text, _ -> false);
             return true;
-        } catch (JacksonException invalid) {
+        } catch (JacksonException _) {
             return false;
         }
     }

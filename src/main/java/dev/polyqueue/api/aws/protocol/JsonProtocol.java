@@ -35,7 +35,7 @@ public final class JsonProtocol implements Protocol {
                 throw AwsError.NOT_JSON.exception();
             }
             return parameters;
-        } catch (JacksonException notJson) {
+        } catch (JacksonException _) {
             throw AwsError.NOT_JSON.exception();
         }
     }

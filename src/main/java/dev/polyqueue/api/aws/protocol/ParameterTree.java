@@ -42,7 +42,7 @@ final class ParameterTree {
             if (node.children.isEmpty()) {
                 node.children = new LinkedHashMap<>(4);
             }
-            node = node.children.computeIfAbsent(part, absent -> newNode());
+            node = node.children.computeIfAbsent(part, _ -> newNode());
             start = dot < 0 ? -1 : dot + 1;
         }
         if (start < 0) {
@@ -150,7 +150,7 @@ final class ParameterTree {
     private static Integer integer(String text) {
         try {
             return Integer.valueOf(text);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException _) {
             throw AwsError.NOT_CONVERTIBLE.exception("STRING_VALUE", "an Integer");
         }
     }
@@ -181,7 +181,7 @@ final class ParameterTree {
         });
         List<ParameterTree> elements = new ArrayList<>(numbered.values());
         if (node.value != null || node.children.containsKey(member.keyName())) {
-            elements.add(0, node);
+            elements.addFirst(node);
         }
         return elements;
     }

@@ -49,7 +49,7 @@ public final class QueryParameters {
                 new QueryParameters(Stream.of(Objects.toString(query, "").getBytes(StandardCharsets.ISO_8859_1), form)
                         .map(source -> new FormDecoder(source, AwsError.NOT_A_FORM::exception))
                         .toList());
-        parameters.decode(any -> true, parameters::count);
+        parameters.decode(_ -> true, parameters::count);
         return parameters;
     }
 

@@ -48,14 +48,13 @@ final class XmlWriter {
 
     /** Writes a scalar, or a record with its members. */
     XmlWriter element(String name, Object value) {
-        if (value instanceof Utf8Bytes text) {
-            open(name).escape(text.bytes());
-        } else if (value instanceof byte[] blob) {
-            open(name).out.write(Base64.getEncoder().encode(blob));
-        } else if (value instanceof Record) {
-            return structure(name, value);
-        } else {
-            open(name).escape(value.toString().getBytes(StandardCharsets.UTF_8));
+        switch (value) {
+            case Utf8Bytes text -> open(name).escape(text.bytes());
+            case byte[] blob -> open(name).out.write(Base64.getEncoder().encode(blob));
+            case Record _ -> {
+                return structure(name, value);
+            }
+            default -> open(name).escape(value.toString().getBytes(StandardCharsets.UTF_8));
         }
         return close(name);
     }

@@ -48,7 +48,7 @@ public final class ProtocolSignals {
                     && MediaType.parseMediaTypes(accepted).stream()
                             .anyMatch(type -> type.equalsTypeAndSubtype(MediaType.APPLICATION_JSON)
                                     && type.getQualityValue() > 0);
-        } catch (InvalidMediaTypeException malformed) {
+        } catch (InvalidMediaTypeException _) {
             return false;
         }
     }
@@ -61,7 +61,7 @@ public final class ProtocolSignals {
         try {
             String text = new String(RequestBodies.decoded(request), StandardCharsets.ISO_8859_1).stripLeading();
             return text.isEmpty() ? hasAction(request.query()) : !text.startsWith("{") && hasAction(text);
-        } catch (AwsException | BodyTooLongException | OverloadedException unreadable) {
+        } catch (AwsException | BodyTooLongException | OverloadedException _) {
             return request.contentType() != null;
         }
     }
@@ -76,7 +76,7 @@ public final class ProtocolSignals {
                     ? valueIn(new String(RequestBodies.decoded(request), StandardCharsets.ISO_8859_1), name)
                     : null;
             return inForm != null ? inForm : valueIn(request.query(), name);
-        } catch (AwsException | BodyTooLongException | OverloadedException unreadable) {
+        } catch (AwsException | BodyTooLongException | OverloadedException _) {
             return valueIn(request.query(), name);
         }
     }

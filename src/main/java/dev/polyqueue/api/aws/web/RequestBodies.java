@@ -61,7 +61,7 @@ public final class RequestBodies {
             byte[] body = new byte[length];
             kept.readNBytes(body, 0, length);
             return body;
-        } catch (IOException notGzip) {
+        } catch (IOException _) {
             throw AwsError.NOT_COMPRESSED.exception();
         }
     }

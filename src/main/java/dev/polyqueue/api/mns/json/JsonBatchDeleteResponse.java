@@ -14,6 +14,6 @@ record JsonBatchDeleteResponse(String code, String message, List<BatchDeleteErro
     /** @param errors not empty */
     static JsonBatchDeleteResponse of(List<BatchDeleteError> errors) {
         return new JsonBatchDeleteResponse(
-                errors.get(0).errorCode(), errors.get(0).errorMessage(), errors);
+                errors.getFirst().errorCode(), errors.getFirst().errorMessage(), errors);
     }
 }

@@ -89,7 +89,7 @@ class JsonMessageController {
             @PathVariable("queueName") Queue queue,
             @RequestParam(required = false) @Range(min = 0, max = Limits.MAX_WAIT) @Nullable Integer waitseconds) {
         return messages.receive(caller, queue, 1, waitseconds)
-                .thenApply(received -> JsonReceivedMessage.of(received.get(0)));
+                .thenApply(received -> JsonReceivedMessage.of(received.getFirst()));
     }
 
     /**
@@ -114,7 +114,7 @@ class JsonMessageController {
      */
     @GetMapping(params = "peekonly=true")
     Callable<JsonPeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
-        return () -> JsonPeekedMessage.of(messages.peek(queue, 1).get(0));
+        return () -> JsonPeekedMessage.of(messages.peek(queue, 1).getFirst());
     }
 
     /**

@@ -25,11 +25,11 @@ class JsonOpenApiConfiguration {
     GroupedOpenApi mnsJsonDocument() {
         return ApiDocument.MNS_JSON
                 .generatedFrom(JsonOpenApiConfiguration.class.getPackageName())
-                .addRouterOperationCustomizer((route, handler) -> {
+                .addRouterOperationCustomizer((route, _) -> {
                     route.setPath(route.getPath().replaceFirst("^" + JsonApi.PATH, ""));
                     return route;
                 })
-                .addOperationCustomizer((operation, handler) -> describePathVariablesAsNames(operation))
+                .addOperationCustomizer((operation, _) -> describePathVariablesAsNames(operation))
                 .addOpenApiCustomizer(JsonOpenApiConfiguration::describeRecords)
                 .build();
     }

@@ -19,7 +19,7 @@ class ManagementOpenApiConfiguration {
         ActionSchemas schemas = new ActionSchemas(javadoc);
         return ApiDocument.MNS_MANAGEMENT
                 .generatedFrom(ActionSchemas.class.getPackageName())
-                .addRouterOperationCustomizer((route, handler) -> {
+                .addRouterOperationCustomizer((route, _) -> {
                     route.setPath("/?Action=" + StringUtils.getFilename(route.getPath()));
                     route.setMethods(new RequestMethod[] {RequestMethod.POST});
                     return route;

@@ -24,8 +24,8 @@ record PageRequest(@Nullable Integer pageNum, @Nullable Integer pageSize) {
 
     /** Counts all entries, and keeps only those of this page. */
     <T> Page<T> select(Stream<T> all) {
-        int number = pageNum == null ? 1 : Math.max(1, Math.min(pageNum, MAX_NUMBER));
-        int size = pageSize == null ? MAX_SIZE : Math.max(MIN_SIZE, Math.min(pageSize, MAX_SIZE));
+        int number = pageNum == null ? 1 : Math.clamp(pageNum, 1, MAX_NUMBER);
+        int size = pageSize == null ? MAX_SIZE : Math.clamp(pageSize, MIN_SIZE, MAX_SIZE);
         List<T> data = new ArrayList<>();
         AtomicLong count = new AtomicLong();
         all.forEachOrdered(entry -> {

@@ -67,7 +67,7 @@ class QueueManagementService {
                 .filter(queue ->
                         TagParameter.matchAll(request.tag(), queue.definition().tags())));
         Iterator<QueueMeta> attributes =
-                rules.getAttributes(page.pageData(), queue -> null).iterator();
+                rules.getAttributes(page.pageData(), _ -> null).iterator();
         return page.withData(page.pageData().stream()
                 .map(queue -> QueueData.of(caller, queue, attributes.next()))
                 .toList());

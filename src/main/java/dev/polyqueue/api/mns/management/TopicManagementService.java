@@ -47,7 +47,7 @@ class TopicManagementService {
     }
 
     TopicData get(MnsCaller caller, String name) {
-        return data(caller, List.of(find(caller, name))).get(0);
+        return data(caller, List.of(find(caller, name))).getFirst();
     }
 
     void delete(MnsCaller caller, String name) {

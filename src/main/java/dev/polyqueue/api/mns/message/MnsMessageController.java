@@ -83,7 +83,7 @@ class MnsMessageController {
             MnsCaller caller,
             @PathVariable("queueName") Queue queue,
             @RequestParam(required = false) @Range(min = 0, max = Limits.MAX_WAIT) @Nullable Integer waitseconds) {
-        return messages.receive(caller, queue, 1, waitseconds).thenApply(received -> received.get(0));
+        return messages.receive(caller, queue, 1, waitseconds).thenApply(received -> received.getFirst());
     }
 
     /**
@@ -108,7 +108,7 @@ class MnsMessageController {
      */
     @GetMapping(params = "peekonly=true")
     Callable<PeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
-        return () -> messages.peek(queue, 1).get(0);
+        return () -> messages.peek(queue, 1).getFirst();
     }
 
     /**

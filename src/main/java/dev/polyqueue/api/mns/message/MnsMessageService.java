@@ -67,9 +67,9 @@ public class MnsMessageService {
             NewMessage message = request.toMessage(current);
             return messages.send(current, List.of(message))
                     .thenApply(sent -> SendMessageResponse.of(
-                            sent.get(0).id(),
+                            sent.getFirst().id(),
                             message.body(),
-                            handleIfDelayed(current, message, sent.get(0)),
+                            handleIfDelayed(current, message, sent.getFirst()),
                             MessageContent.messageGroupId(message.attributes())));
         });
     }
@@ -195,7 +195,7 @@ public class MnsMessageService {
         return receiptProcessor
                 .delete(queue, List.of(receiptProcessor.read(handle)))
                 .thenAccept(settled -> {
-                    if (settled.get(0).outcome() != Outcome.DONE) {
+                    if (settled.getFirst().outcome() != Outcome.DONE) {
                         throw MnsErrors.noMessage();
                     }
                 });

@@ -97,7 +97,7 @@ class MnsReceiptProcessor {
                         VisibilityChange::receipt,
                         (items, rule) -> messages.changeVisibility(queue, items, rule))
                 .thenApply(settled -> {
-                    Receipt receipt = settled.get(0).receipt();
+                    Receipt receipt = settled.getFirst().receipt();
                     if (receipt == null) {
                         throw MnsErrors.noMessage();
                     }

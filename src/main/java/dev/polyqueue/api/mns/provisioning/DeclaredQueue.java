@@ -82,7 +82,7 @@ record DeclaredQueue(
         if (queue == null || name == null || account == null || problems.count() > before) {
             return null;
         }
-        queue.checkPolicy(target -> true, problems);
+        queue.checkPolicy(_ -> true, problems);
         return problems.count() > before ? null : queue;
     }
 

@@ -91,7 +91,7 @@ public final class MnsSection implements ApiSection {
             }
         }
         MnsDeclarations declarations = new MnsDeclarations(queues, topics);
-        declarations.checkSizes(key -> Optional.empty(), key -> Optional.empty(), problems);
+        declarations.checkSizes(_ -> Optional.empty(), _ -> Optional.empty(), problems);
         return declarations;
     }
 

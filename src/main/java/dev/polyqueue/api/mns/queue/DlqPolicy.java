@@ -63,7 +63,7 @@ public record DlqPolicy(
             String count = members.get(COUNT);
             return new DlqPolicy(
                     Boolean.parseBoolean(enabled), members.get(TARGET), count == null ? null : Integer.valueOf(count));
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException _) {
             throw MnsErrors.outOfRange(COUNT, 1, Integer.MAX_VALUE);
         }
     }

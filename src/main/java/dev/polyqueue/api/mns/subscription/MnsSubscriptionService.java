@@ -78,7 +78,7 @@ public class MnsSubscriptionService {
             if (target != null) {
                 checkDeadLetterQueue(wanted.endpoint(), target, exists(key, target));
             }
-            return topics.subscribe(key, wanted).map(subscribed -> {
+            return topics.subscribe(key, wanted).map(_ -> {
                 pushPolicy.warnIfForbidden(key, wanted);
                 return Creation.CREATED;
             });

@@ -57,7 +57,7 @@ class MnsControllerAdvice {
                         result -> result.getMethodParameter().getParameterIndex()))
                 .orElseThrow();
         ConstraintViolation<?> violation =
-                first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);
+                first.unwrap(first.getResolvableErrors().getFirst(), ConstraintViolation.class);
         return refused(RequestReader.error(nameInRequest(first.getMethodParameter()), violation), call);
     }
 

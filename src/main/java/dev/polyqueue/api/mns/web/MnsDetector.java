@@ -96,7 +96,7 @@ class MnsDetector implements ApiDetector {
         try {
             Query parameters = Query.parse(query);
             return parameters.has("accountmeta") || parameters.has("account");
-        } catch (MnsException unreadable) {
+        } catch (MnsException _) {
             return false;
         }
     }

@@ -50,7 +50,7 @@ record SignedRequest(
         }
         try {
             return DateTimeFormatter.RFC_1123_DATE_TIME.parse(date(), Instant::from);
-        } catch (DateTimeParseException notADate) {
+        } catch (DateTimeParseException _) {
             throw MnsErrors.invalidDate();
         }
     }

@@ -97,9 +97,8 @@ final class XmlSchemas implements OperationCustomizer, OpenApiCustomizer {
 
     private Schema<?> describe(Class<?> record, Schema<?> generated) {
         // for the implementation of a sealed interface, Springdoc has put the properties into the last of several parts
-        Schema<?> own = generated.getAllOf() == null
-                ? generated
-                : generated.getAllOf().get(generated.getAllOf().size() - 1);
+        Schema<?> own =
+                generated.getAllOf() == null ? generated : generated.getAllOf().getLast();
         Schema<?> schema = new JsonSchema().typesItem("object").description(generated.getDescription());
         XmlRoot root = record.getAnnotation(XmlRoot.class);
         if (root != null) {

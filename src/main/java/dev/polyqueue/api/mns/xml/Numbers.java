@@ -16,7 +16,7 @@ public final class Numbers {
         try {
             // Java would also accept the digits of other scripts
             return text.chars().allMatch(c -> c < 0x80) ? Integer.parseInt(text) : INVALID;
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException _) {
             return text.matches("[0-9]+") ? Integer.MAX_VALUE : INVALID; // an overflow saturates
         }
     }

@@ -90,7 +90,7 @@ public final class RequestReader {
                 .filter(violation -> isMissing(violation) || errors.isEmpty())
                 .min(MISSING_FIRST.thenComparing(BY_ELEMENT))
                 .map(violation -> error(element(violation), violation))
-                .orElseGet(() -> errors.get(0));
+                .orElseGet(() -> errors.getFirst());
     }
 
     private static boolean isMissing(ConstraintViolation<?> violation) {

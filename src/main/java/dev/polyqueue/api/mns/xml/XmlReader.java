@@ -64,7 +64,7 @@ public final class XmlReader {
                 }
             }
             return false;
-        } catch (XMLStreamException | MnsException notXml) {
+        } catch (XMLStreamException | MnsException _) {
             return false;
         }
     }
@@ -93,8 +93,8 @@ public final class XmlReader {
             if (roots.isEmpty()) {
                 throw MnsErrors.malformedXml();
             }
-            return roots.get(0);
-        } catch (XMLStreamException notXml) {
+            return roots.getFirst();
+        } catch (XMLStreamException _) {
             throw MnsErrors.malformedXml();
         }
     }
@@ -113,7 +113,7 @@ public final class XmlReader {
                     .decode(ByteBuffer.wrap(document))
                     .toString();
             return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        } catch (IOException notText) {
+        } catch (IOException _) {
             throw MnsErrors.malformedXml();
         }
     }
@@ -159,7 +159,7 @@ public final class XmlReader {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty("jdk.xml.elementAttributeLimit", MAX_ATTRIBUTES);
-        factory.setXMLResolver((publicId, systemId, base, namespace) -> {
+        factory.setXMLResolver((_, _, _, _) -> {
             throw new XMLStreamException("external entity");
         });
         return factory;

@@ -81,7 +81,7 @@ record Authorization(String keyId, List<String> headers, byte[] signature) {
     private static byte[] decoded(String signature) throws NotAuthenticatedException {
         try {
             return Base64.getDecoder().decode(signature);
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             throw malformed("the signature is not Base64");
         }
     }

@@ -104,7 +104,7 @@ public final class SignatureVerifier {
     private static Instant instant(String name, String text) throws NotAuthenticatedException {
         try {
             return DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from);
-        } catch (DateTimeParseException notADate) {
+        } catch (DateTimeParseException _) {
             throw new NotAuthenticatedException(
                     "The header " + name + " is not a date like Tue, 01 Dec 2026 00:00:00 GMT: " + text);
         }
@@ -157,7 +157,7 @@ public final class SignatureVerifier {
             rsa.initVerify(key);
             rsa.update(signingString.getBytes(StandardCharsets.UTF_8));
             return rsa.verify(signature);
-        } catch (GeneralSecurityException notASignature) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

@@ -22,13 +22,13 @@ final class ConditionBuilder extends FilterBaseVisitor<Condition> {
     @Override
     public Condition visitExpression(ExpressionContext expression) {
         List<Condition> parts = visitAll(expression.conjunction());
-        return parts.size() == 1 ? parts.get(0) : new Condition.Or(parts);
+        return parts.size() == 1 ? parts.getFirst() : new Condition.Or(parts);
     }
 
     @Override
     public Condition visitConjunction(ConjunctionContext conjunction) {
         List<Condition> parts = visitAll(conjunction.negation());
-        return parts.size() == 1 ? parts.get(0) : new Condition.And(parts);
+        return parts.size() == 1 ? parts.getFirst() : new Condition.And(parts);
     }
 
     @Override

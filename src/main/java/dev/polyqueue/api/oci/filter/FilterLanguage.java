@@ -120,7 +120,7 @@ public final class FilterLanguage implements AttributeFilter.Language {
                     .map(FirstError::name)
                     .toList();
             int last = names.size() - 1;
-            return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " or " + names.get(last);
+            return last == 0 ? names.getFirst() : String.join(", ", names.subList(0, last)) + " or " + names.getLast();
         }
 
         private static String name(int type) {

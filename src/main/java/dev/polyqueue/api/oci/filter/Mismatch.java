@@ -36,14 +36,15 @@ final class Mismatch {
         if (condition.selects(attributes) == wanted) {
             return;
         }
-        if (condition instanceof Condition.Not not) {
-            blame(not.part(), !wanted);
-        } else if (condition instanceof Condition.Junction junction) {
-            for (Condition part : junction.parts()) {
-                blame(part, wanted);
+        switch (condition) {
+            case Condition.Not(Condition part) -> blame(part, !wanted);
+            case Condition.Junction junction -> {
+                for (Condition part : junction.parts()) {
+                    blame(part, wanted);
+                }
             }
-        } else if (condition instanceof Condition.OnAttribute test) {
-            findings.merge(test.key(), finding(test, wanted), (first, next) -> NearMiss.isIn(first) ? first : next);
+            case Condition.OnAttribute test ->
+                findings.merge(test.key(), finding(test, wanted), (first, next) -> NearMiss.isIn(first) ? first : next);
         }
     }
 

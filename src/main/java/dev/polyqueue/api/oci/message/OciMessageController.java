@@ -88,7 +88,7 @@ class OciMessageController {
             @RequestParam(required = false) @Nullable String consumerGroupId,
             OciCaller caller) {
         return messages.delete(queueId, consumerGroupId, messageReceipt, caller)
-                .thenApply(deleted -> ResponseEntity.noContent().build());
+                .thenApply(_ -> ResponseEntity.noContent().build());
     }
 
     /** Changes the visibility timeout of up to twenty messages. Each entry has its own result, in request order. */

@@ -121,7 +121,7 @@ class OciMessageService {
         OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
         List<VisibilityChange> change = List.of(visibilityChange(source, receipt, visibilityInSeconds));
         return messages.changeVisibility(source.engineQueue(), change, ReceiptRule.LATEST)
-                .thenApply(settled -> updated(source, settled.get(0)));
+                .thenApply(settled -> updated(source, settled.getFirst()));
     }
 
     CompletableFuture<UpdateMessagesResult> updateBatch(
@@ -163,7 +163,7 @@ class OciMessageService {
     CompletableFuture<Void> delete(String queueId, @Nullable String consumerGroupId, String receipt, OciCaller caller) {
         OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
         return messages.delete(source.engineQueue(), List.of(decode(source, receipt)), ReceiptRule.LATEST)
-                .thenAccept(settled -> checkDeleted(settled.get(0)));
+                .thenAccept(settled -> checkDeleted(settled.getFirst()));
     }
 
     CompletableFuture<DeleteMessagesResult> deleteBatch(

@@ -39,7 +39,7 @@ class OciStatsService {
         ConsumerGroup deadLetters = queue.deadLetterGroup(consumerGroup).orElse(null);
         List<ConsumerGroup> groups = deadLetters == null ? List.of(consumerGroup) : List.of(consumerGroup, deadLetters);
         List<MessageCounts> counts = messages.countEach(queue, groups, channel);
-        Stats stats = withSize(counts.get(0), queue, consumerGroup, channel);
+        Stats stats = withSize(counts.getFirst(), queue, consumerGroup, channel);
         Stats dlq = deadLetters == null ? Stats.NONE : withSize(counts.get(1), queue, deadLetters, channel);
         return new QueueStats(stats, dlq, channelId, consumerGroupId);
     }

@@ -37,7 +37,7 @@ public record PageToken(String list, String id, String key) {
     public static String decode(String text) {
         try {
             return new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             throw invalidToken();
         }
     }
@@ -64,7 +64,7 @@ public record PageToken(String list, String id, String key) {
     public long number() {
         try {
             return Long.parseLong(key);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException _) {
             throw invalidToken();
         }
     }

@@ -284,8 +284,7 @@ class OciProvisioner {
                     : Optional.of(Revision.of(current)
                             .withNewConsumerGroup(declared.details().toDraft(ocid, work)));
         });
-        revised.ifPresent(
-                after -> workRequests.record(work, queue.compartment(), queue.displayName(), ocid.toString()));
+        revised.ifPresent(_ -> workRequests.record(work, queue.compartment(), queue.displayName(), ocid.toString()));
         return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));
     }
 

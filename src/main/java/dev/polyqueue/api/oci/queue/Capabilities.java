@@ -43,7 +43,7 @@ public record Capabilities(
                 all.stream().map(CapabilityDetails::type).distinct().toList();
         return all.stream()
                 .filter(capability -> capability.type() == QueueCapability.CONSUMER_GROUPS)
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(primary -> new Capabilities(
                         types,
                         primary.isPrimaryConsumerGroupEnabled(),

@@ -57,9 +57,9 @@ public record FifoQueueConfig(
     /** The values that are set, by their names in the API. */
     public Map<String, Object> byName() {
         Map<String, Object> values = new LinkedHashMap<>();
-        values.compute(CONTENT_BASED, (name, absent) -> isContentBasedDedupEnabled);
-        values.compute(WINDOW, (name, absent) -> deduplicationWindowSeconds);
-        values.compute(MAX_IN_FLIGHT, (name, absent) -> maxInflightPerChannel);
+        values.compute(CONTENT_BASED, (_, _) -> isContentBasedDedupEnabled);
+        values.compute(WINDOW, (_, _) -> deduplicationWindowSeconds);
+        values.compute(MAX_IN_FLIGHT, (_, _) -> maxInflightPerChannel);
         return values;
     }
 

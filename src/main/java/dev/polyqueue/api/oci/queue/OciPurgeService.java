@@ -108,7 +108,7 @@ class OciPurgeService {
      */
     private Predicate<String> consumerGroupNames(OciQueue queue, @Nullable String id) {
         if (ALL_CONSUMER_GROUPS.equals(id)) {
-            return name -> true;
+            return _ -> true;
         }
         if (id == null || id.equals(queue.id())) {
             return ConsumerGroup.PRIMARY::equals;

@@ -35,10 +35,10 @@ public record DefinedTags(@JsonValue Map<String, Map<String, Object>> namespaces
     private static Map<String, Object> scalars(Map<String, @Nullable Object> tags) {
         Map<String, Object> scalars = new LinkedHashMap<>();
         tags.forEach((key, value) -> {
-            if (value instanceof String || value instanceof Number || value instanceof Boolean) {
-                scalars.put(key, value);
-            } else if (value != null) {
-                throw OciErrors.cannotParse(key + " must be a string, a number, true or false");
+            switch (value) {
+                case null -> {}
+                case String _, Number _, Boolean _ -> scalars.put(key, value);
+                default -> throw OciErrors.cannotParse(key + " must be a string, a number, true or false");
             }
         });
         return scalars;

@@ -155,7 +155,7 @@ class DeletedResourceFinder implements DeletionRecords {
             Listing listing,
             Predicate<OciConsumerGroup> wanted) {
         Scope scope = new Scope(account, Kind.CONSUMER_GROUP, queueId == null ? region : null, queueId, null);
-        return list(scope, filter, listing, name -> true, DeletedResourceFinder::consumerGroup, wanted);
+        return list(scope, filter, listing, _ -> true, DeletedResourceFinder::consumerGroup, wanted);
     }
 
     private record Scope(
@@ -245,6 +245,6 @@ class DeletedResourceFinder implements DeletionRecords {
     private static OciConsumerGroup consumerGroup(String lastState) {
         OciQueue queue = queue(lastState);
         List<ConsumerGroup> groups = queue.engineQueue().allConsumerGroups();
-        return new OciConsumerGroup(queue, groups.get(groups.size() - 1));
+        return new OciConsumerGroup(queue, groups.getLast());
     }
 }

@@ -232,7 +232,7 @@ public class OciQueueDirectory {
         do {
             page = queues.list(new QueueListing(Provider.OCI, account, region, "", after, PAGE_SIZE));
             page.forEach(queue -> removeIfDeleted(queue).ifPresent(found::add));
-            after = page.isEmpty() ? null : page.get(page.size() - 1).key().name();
+            after = page.isEmpty() ? null : page.getLast().key().name();
         } while (page.size() == PAGE_SIZE);
         return found;
     }

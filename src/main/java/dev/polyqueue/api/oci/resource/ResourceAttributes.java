@@ -47,7 +47,7 @@ public final class ResourceAttributes {
     static Map<String, String> finished(Map<String, String> attributes) {
         Map<String, String> marked = new HashMap<>(attributes);
         marked.computeIfPresent(
-                LIFECYCLE, (name, text) -> Lifecycle.parse(text).finished().text());
+                LIFECYCLE, (_, text) -> Lifecycle.parse(text).finished().text());
         return marked;
     }
 }

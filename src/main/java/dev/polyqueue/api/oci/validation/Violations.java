@@ -45,25 +45,22 @@ public final class Violations {
 
     /** @param name the name of the value as clients know it */
     public static OciException error(ConstraintViolation<?> violation, String name) {
-        Annotation constraint = constraint(violation);
         Object value = violation.getInvalidValue();
-        if (constraint instanceof NotNull) {
-            return OciErrors.missing(name);
-        }
-        if (constraint instanceof Range range) {
-            return OciErrors.outOfRange(name, range.min(), range.max(), ((Number) value).longValue());
-        }
-        if (constraint instanceof Size size && value instanceof Collection<?> entries) {
-            return OciErrors.outOfRange("The number of " + name, size.min(), size.max(), entries.size());
-        }
-        if (constraint instanceof CodePointLength length && value instanceof String text) {
-            return OciErrors.invalid(name + " must have " + length.min() + " to " + length.max() + " characters, not "
-                    + text.codePointCount(0, text.length()));
-        }
-        if (constraint instanceof FilterExpression && violation instanceof HibernateConstraintViolation<?> details) {
-            return OciErrors.invalid(details.getDynamicPayload(String.class));
-        }
-        return OciErrors.invalid(name + " " + violation.getMessage());
+        return switch (constraint(violation)) {
+            case NotNull _ -> OciErrors.missing(name);
+            case Range range -> OciErrors.outOfRange(name, range.min(), range.max(), ((Number) value).longValue());
+            case Size size
+            when value instanceof Collection<?> entries ->
+                OciErrors.outOfRange("The number of " + name, size.min(), size.max(), entries.size());
+            case CodePointLength length
+            when value instanceof String text ->
+                OciErrors.invalid(name + " must have " + length.min() + " to " + length.max() + " characters, not "
+                        + text.codePointCount(0, text.length()));
+            case FilterExpression _
+            when violation instanceof HibernateConstraintViolation<?> details ->
+                OciErrors.invalid(details.getDynamicPayload(String.class));
+            default -> OciErrors.invalid(name + " " + violation.getMessage());
+        };
     }
 
     private static Annotation constraint(ConstraintViolation<?> violation) {

@@ -38,9 +38,9 @@ class OciExceptionHandler {
     @ExceptionHandler
     ResponseEntity<OciError> invalidParameter(HandlerMethodValidationException invalid) {
         ParameterValidationResult first =
-                invalid.getParameterValidationResults().get(0);
+                invalid.getParameterValidationResults().getFirst();
         ConstraintViolation<?> violation =
-                first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);
+                first.unwrap(first.getResolvableErrors().getFirst(), ConstraintViolation.class);
         RequestHeader header = first.getMethodParameter().getParameterAnnotation(RequestHeader.class);
         return refused(header == null ? Violations.error(violation) : Violations.error(violation, header.name()));
     }

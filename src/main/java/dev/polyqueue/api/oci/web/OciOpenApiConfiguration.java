@@ -31,7 +31,7 @@ class OciOpenApiConfiguration {
     GroupedOpenApi ociDocument() {
         return ApiDocument.OCI_QUEUE
                 .generatedFrom(OciHttp.class.getPackageName())
-                .addOperationCustomizer((operation, handler) -> {
+                .addOperationCustomizer((operation, _) -> {
                     operation.getParameters().forEach(parameter -> removeNull(parameter.getSchema()));
                     return operation;
                 })

@@ -172,7 +172,7 @@ public class OciWorkRequestService {
             if (visible.size() == limit || batch.size() < batchSize) {
                 return visible;
             }
-            WorkRequest last = batch.get(batch.size() - 1);
+            WorkRequest last = batch.getLast();
             after = new Position(last.acceptedAt(), last.id());
         }
     }
@@ -198,8 +198,7 @@ public class OciWorkRequestService {
         long begin = after == null ? 0 : Math.max(0, after.number() + 1);
         List<WorkRequestLogEntry> rest =
                 log(work(require(caller, workRequestId))).stream().skip(begin).toList();
-        return Page.of(
-                rest, limit, last -> new PageToken(list, workRequestId, Long.toString(begin + limit - 1)).text());
+        return Page.of(rest, limit, _ -> new PageToken(list, workRequestId, Long.toString(begin + limit - 1)).text());
     }
 
     private List<WorkRequestLogEntry> log(Work work) {

@@ -57,8 +57,7 @@ class AmendmentService {
                     }
                 });
         failures.watch(recorded, "Cannot record a late delete or extension of a dead letter");
-        return recorded.handle((nothing, failure) -> results)
-                .completeOnTimeout(results, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        return recorded.handle((_, _) -> results).completeOnTimeout(results, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Submits a job for each queue, and completes with the number of amendments that were recorded. */

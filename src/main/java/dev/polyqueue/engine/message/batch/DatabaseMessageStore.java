@@ -152,7 +152,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
                 queue.id(), request, onCommit, observer, claimed -> takeBacks.submitUnreported(queue, claimed));
         return dueDeadLetters
                 .moveDueInto(queue, consumerGroup)
-                .thenCompose(moved -> claimWithRetries(jobs.get(), jobs, CLAIM_ATTEMPTS));
+                .thenCompose(_ -> claimWithRetries(jobs.get(), jobs, CLAIM_ATTEMPTS));
     }
 
     /**
@@ -173,8 +173,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             return attemptsLeft == 1
                     ? CompletableFuture.failedFuture(new OverloadedException())
                     : job.future()
-                            .thenComposeAsync(
-                                    nothing -> claimWithRetries(jobs.get(), jobs, attemptsLeft - 1), RETRY_PAUSE);
+                            .thenComposeAsync(_ -> claimWithRetries(jobs.get(), jobs, attemptsLeft - 1), RETRY_PAUSE);
         });
     }
 
@@ -196,7 +195,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     @Override
     public CompletableFuture<Boolean> rememberAttempt(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
-        return writer.submit(new CallbackJob<>(queue.id(), job -> {
+        return writer.submit(new CallbackJob<>(queue.id(), _ -> {
             attempts.remember(queue.id(), consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));
             return true;
         }));
@@ -229,7 +228,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         Clock clock = clocks.of(queue.account()); // if it is frozen, the wait uses up nothing
         long waitMillis = Math.min(clock.realMillisUntil(clock.now() + spareMillis), MAX_CONFIRM_WAIT_MILLIS);
         return confirmed
-                .exceptionally(failure -> false)
+                .exceptionally(_ -> false)
                 .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
                 .thenRun(waiting::close);
     }
@@ -240,7 +239,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         return attempt.thenCompose(done -> done || attemptsLeft == 1
                 ? attempt
                 : attempt.thenComposeAsync(
-                        skipped -> confirmWithRetries(queue, confirmations, attemptsLeft - 1), CONFIRM_PAUSE));
+                        _ -> confirmWithRetries(queue, confirmations, attemptsLeft - 1), CONFIRM_PAUSE));
     }
 
     @Override
@@ -298,7 +297,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     @Override
     public CompletableFuture<?> awaitWrites(Queue queue) {
-        return writer.submit(new CallbackJob<>(queue.id(), job -> true));
+        return writer.submit(new CallbackJob<>(queue.id(), _ -> true));
     }
 
     @Override

@@ -67,12 +67,12 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
     }
 
     private void commit(Batch<MessageJob<?>> batch) {
-        distribution.onAnyNode(affinity.nodeOf(batch.jobs().get(0).key()), () -> service.execute(batch));
+        distribution.onAnyNode(affinity.nodeOf(batch.jobs().getFirst().key()), () -> service.execute(batch));
     }
 
     @Override
     public CompletableFuture<Integer> write(long queueId, long sourceQueueId, IntSupplier statements) {
-        return submit(new CallbackJob<>(queueId, sourceQueueId, job -> statements.getAsInt()));
+        return submit(new CallbackJob<>(queueId, sourceQueueId, _ -> statements.getAsInt()));
     }
 
     /**
@@ -84,12 +84,12 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
         LongStream.range(NodeAffinity.MIN_PROBE_ID, 0).forEach(id -> idsByWriter.put(writerOf(id), id));
         Map<Integer, CompletableFuture<?>> byNode = new HashMap<>();
         idsByWriter.forEach((writer, id) -> {
-            CallbackJob<Boolean> job = new CallbackJob<>(id, running -> {
+            CallbackJob<Boolean> job = new CallbackJob<>(id, _ -> {
                 statements.accept(id);
                 return true;
             });
             CompletableFuture<?> probe =
-                    probes.compute(writer, (same, last) -> last == null || last.isDone() ? submit(job) : last);
+                    probes.compute(writer, (_, last) -> last == null || last.isDone() ? submit(job) : last);
             byNode.merge(writer / threadsPerNode, probe, CompletableFuture::allOf);
         });
         CompletableFuture<Void> result = CompletableFuture.allOf(byNode.values().toArray(CompletableFuture[]::new));

@@ -31,7 +31,7 @@ final class SendJob extends MessageJob<List<SentMessage>> {
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
             Consumer<List<SentMessage>> onCommit) {
-        super(queues.get(0).id());
+        super(queues.getFirst().id());
         this.queues = queues;
         this.messages = messages;
         this.joint = joint;

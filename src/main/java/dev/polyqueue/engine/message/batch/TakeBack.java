@@ -52,7 +52,7 @@ final class TakeBack {
     /** The ID under which the receive is remembered, or null. */
     @Nullable
     String attemptId() {
-        ClaimTrace trace = changes.get(0).trace();
+        ClaimTrace trace = changes.getFirst().trace();
         return trace == null ? null : trace.attemptId();
     }
 
@@ -87,7 +87,7 @@ final class TakeBack {
     private boolean isStillHeld(Receipt receipt, RowVersion row) {
         return row.receiveCount() == receipt.receiveCount()
                 && (followsExtensions || row.visibleAt() == receipt.visibleAt())
-                && versions.computeIfAbsent(receipt, first -> row.changeId()) == row.changeId();
+                && versions.computeIfAbsent(receipt, _ -> row.changeId()) == row.changeId();
     }
 
     /** Records and reports the results of the first attempt that is known to have committed. */

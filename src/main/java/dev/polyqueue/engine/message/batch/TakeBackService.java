@@ -46,7 +46,7 @@ class TakeBackService {
             List<VisibilityChange> changes =
                     claimed.stream().map(VisibilityChange::takeBack).toList();
             failures.watch(
-                    submit(new TakeBack(queue, changes, ReceiptRule.ONCE, settled -> {})),
+                    submit(new TakeBack(queue, changes, ReceiptRule.ONCE, _ -> {})),
                     "Cannot take back a receive whose commit has failed");
         }
     }
@@ -54,15 +54,14 @@ class TakeBackService {
     /** Submits an empty job, whose batch the take-back joins unless an earlier one has carried it. */
     private void runBatch(TakeBack takeBack, CompletableFuture<List<Settled>> done) {
         long queueId = takeBack.queue.id();
-        var unused = writer.submit(new CallbackJob<>(queueId, queueId, job -> true))
-                .whenComplete((committed, failure) -> {
-                    if (failure == null) {
-                        done.complete(takeBack.results());
-                    } else if (writer.isClosed()) {
-                        done.completeExceptionally(failure);
-                    } else {
-                        RETRY_PAUSE.execute(() -> runBatch(takeBack, done));
-                    }
-                });
+        var _ = writer.submit(new CallbackJob<>(queueId, queueId, _ -> true)).whenComplete((_, failure) -> {
+            if (failure == null) {
+                done.complete(takeBack.results());
+            } else if (writer.isClosed()) {
+                done.completeExceptionally(failure);
+            } else {
+                RETRY_PAUSE.execute(() -> runBatch(takeBack, done));
+            }
+        });
     }
 }

@@ -159,7 +159,7 @@ final class FifoClaim {
      * meets to the back, so once it meets only groups that have just had their turn, the claims have seen them all.
      */
     private boolean mayHaveMoreGroups(List<Ready> ready) {
-        return ready.size() == MAX_MESSAGE_GROUPS && ready.get(ready.size() - 1).readyAt() < now - RECENT_TURN_MILLIS;
+        return ready.size() == MAX_MESSAGE_GROUPS && ready.getLast().readyAt() < now - RECENT_TURN_MILLIS;
     }
 
     /** Returns whether the messages have moved. If not, it records why, for the next plan. */
@@ -195,7 +195,7 @@ final class FifoClaim {
                 .forEach(each -> claimed.put(each.row().id(), each));
         for (List<Head> forReceiver : plan.headsByReceiver) {
             int bucket = inChannels()
-                    ? Channel.named(forReceiver.get(0).key().messageGroup()).bucket()
+                    ? Channel.named(forReceiver.getFirst().key().messageGroup()).bucket()
                     : Buckets.DEFAULT;
             deliveriesByReceiver.add(forReceiver.stream()
                     .map(head -> delivery(head, bucket, Objects.requireNonNull(claimed.get(head.id()))))
@@ -309,7 +309,7 @@ final class FifoClaim {
         }
 
         private NewHead newHead(Ready group, List<Head> heads, List<Head> taken) {
-            Head first = heads.get(0);
+            Head first = heads.getFirst();
             LongSummaryStatistics timeouts =
                     taken.stream().mapToLong(FifoClaim.this::hiddenUntil).summaryStatistics();
             // In a channel, only the taken messages count as seen, because each later change reads all that are.
@@ -319,7 +319,7 @@ final class FifoClaim {
                     group.version(),
                     Math.max(now, taken.isEmpty() ? first.visibleAt() : timeouts.getMax()),
                     first.key().sequence(),
-                    seen.isEmpty() ? 0 : seen.get(seen.size() - 1).key().sequence(),
+                    seen.isEmpty() ? 0 : seen.getLast().key().sequence(),
                     inChannels() && !taken.isEmpty() ? Long.valueOf(timeouts.getMin()) : null);
         }
 

@@ -372,7 +372,7 @@ public class FifoDeliveryRepository {
                         .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
                         .param("expiresAt", longs(part.rows(), row -> row.sentAt() + window))
                         .param("window", window)
-                        .query((row, n) -> row.getLong("id"))
+                        .query((row, _) -> row.getLong("id"))
                         .list());
             }
         });
@@ -427,7 +427,7 @@ public class FifoDeliveryRepository {
                 .param("firstSequence", longs(groups, Ready::firstSequence))
                 .param("consumerGroupId", consumerGroupId)
                 .param("perGroup", perGroup)
-                .query((row, n) -> new Head(
+                .query((row, _) -> new Head(
                         new FifoKey(queueId, consumerGroupId, row.getString("message_group"), row.getLong("sequence")),
                         row.getLong("id"),
                         row.getLong("visible_at"),
@@ -552,7 +552,7 @@ public class FifoDeliveryRepository {
                 .param("limit", MAX_PURGED_PER_STEP);
         Map<Integer, List<Long>> ids = new HashMap<>();
         purge.apply(PURGE).query(row -> {
-            ids.computeIfAbsent(row.getInt("consumer_group_id"), owner -> new ArrayList<>())
+            ids.computeIfAbsent(row.getInt("consumer_group_id"), _ -> new ArrayList<>())
                     .add(row.getLong("id"));
         });
         int messages = ids.values().stream().mapToInt(List::size).sum();

@@ -195,7 +195,7 @@ public class FifoMessageProcessor {
                 return false;
             }
             return messageGroups.hasOtherHolder(receipt, change.now())
-                    || heldSince.computeIfAbsent(MessageGroupKey.of(receipt), free -> receipt.receivedAt())
+                    || heldSince.computeIfAbsent(MessageGroupKey.of(receipt), _ -> receipt.receivedAt())
                             != receipt.receivedAt();
         });
     }

@@ -419,7 +419,7 @@ public class MessageGroupRepository {
                 .param("maxReceives", request.maxReceives())
                 .param("now", now)
                 .param("limit", limit)
-                .query((row, n) -> {
+                .query((row, _) -> {
                     if (row.getString("message_group") != null) {
                         locked.add(ready(request, row));
                     }
@@ -439,7 +439,7 @@ public class MessageGroupRepository {
                 .param("sequence", receipt.id())
                 .param("receives", receipt.receiveCount())
                 .param("now", now)
-                .query((row, n) -> row.getBoolean("held"))
+                .query((row, _) -> row.getBoolean("held"))
                 .optional()
                 .orElse(false);
     }
@@ -451,7 +451,7 @@ public class MessageGroupRepository {
                 .param("consumerGroupId", request.consumerGroup().id())
                 .param("messageGroup", channel.name())
                 .param("now", now)
-                .query((row, n) -> new ChannelState(
+                .query((row, _) -> new ChannelState(
                         row.getBoolean("busy"), row.getString("message_group") == null ? null : ready(request, row)))
                 .optional();
     }
@@ -467,7 +467,7 @@ public class MessageGroupRepository {
 
     /** Updates the rows of locked message groups after their messages have changed. */
     public void updateHeads(Collection<MessageGroupKey> groups, long now) {
-        updateHeads(groups, group -> now);
+        updateHeads(groups, _ -> now);
     }
 
     /**
@@ -476,7 +476,7 @@ public class MessageGroupRepository {
      * @param expiredUntil see {@code Queue.expiredUntil}
      */
     public void updateHeads(Collection<MessageGroupKey> groups, long now, long expiredUntil) {
-        updateHeads(groups, group -> now, expiredUntil);
+        updateHeads(groups, _ -> now, expiredUntil);
     }
 
     /** @param now the time of each message group's account */

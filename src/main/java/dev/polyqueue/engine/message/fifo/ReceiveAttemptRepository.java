@@ -92,7 +92,7 @@ class ReceiveAttemptRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("now", now)
-                .query((row, n) -> unpack(row.getBytes("receipts")))
+                .query((row, _) -> unpack(row.getBytes("receipts")))
                 .optional();
     }
 
@@ -122,7 +122,7 @@ class ReceiveAttemptRepository {
      */
     List<FifoRow> untouched(Stored attempt, long maxBytes) {
         List<Receipt> receipts = attempt.receipts();
-        return QueuePartition.of(receipts.get(0).queueId(), receipts)
+        return QueuePartition.of(receipts.getFirst().queueId(), receipts)
                 .sql(jdbc, READ)
                 .param("queueIds", longs(receipts, Receipt::queueId))
                 .param("consumerGroupId", ints(receipts, Receipt::consumerGroupId))

@@ -32,12 +32,16 @@ public class ReceiveAttemptStore {
     /** @param receipts the receipts of one receive, at least one */
     public void remember(long queueId, int consumerGroupId, String attemptId, List<Receipt> receipts, long now) {
         attempts.save(
-                queueId, consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
+                queueId,
+                consumerGroupId,
+                attemptId,
+                new Stored(receipts.getFirst().visibleAt(), receipts),
+                now);
     }
 
     /** Undoes {@link #remember} for a receive that is taken back, so that repeating the attempt is a new receive. */
     public void forget(String attemptId, List<Receipt> receipts) {
-        Receipt first = receipts.get(0);
+        Receipt first = receipts.getFirst();
         attempts.forget(first.queueId(), first.consumerGroupId(), attemptId, new Stored(first.visibleAt(), receipts));
     }
 
@@ -64,7 +68,7 @@ public class ReceiveAttemptStore {
                 .map(receipt ->
                         new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, false, End.NONE, now))
                 .toList();
-        deliveries.hideReceived(changes, change -> now + timeoutMillis);
+        deliveries.hideReceived(changes, _ -> now + timeoutMillis);
         messageGroups.updateHeads(keys, now);
         attempts.save(queueId, consumerGroupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
         // With the original receipts, so that the receipt handles stay the same.

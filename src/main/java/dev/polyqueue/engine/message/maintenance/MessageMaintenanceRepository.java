@@ -294,7 +294,7 @@ class MessageMaintenanceRepository {
     List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {
         return jdbc.sql(CONSUMER_GROUPS)
                 .param("kind", fifo ? "FIFO" : "STANDARD")
-                .query((row, n) -> new MaintainedConsumerGroup(
+                .query((row, _) -> new MaintainedConsumerGroup(
                         row.getLong("queue_id"),
                         row.getInt("consumer_group_id"),
                         row.getString("account"),
@@ -322,7 +322,7 @@ class MessageMaintenanceRepository {
         return withRetention(LOCK_EXPIRED_GROUPS, shard, times)
                 .param("mns", booleans(shard.rows(), MaintainedConsumerGroup::mns))
                 .param("limit", MESSAGE_GROUPS)
-                .query((row, n) -> {
+                .query((row, _) -> {
                     MaintainedConsumerGroup owner = Objects.requireNonNull(byId.get(row.getInt("consumer_group_id")));
                     return new LockedMessageGroup(
                             owner,
@@ -364,7 +364,7 @@ class MessageMaintenanceRepository {
     List<Long> queuesWithDiscarded(long until) {
         return jdbc.sql(QUEUES_WITH_DISCARDED)
                 .param("until", until)
-                .query((row, n) -> row.getLong("queue_id"))
+                .query((row, _) -> row.getLong("queue_id"))
                 .list();
     }
 
@@ -372,7 +372,7 @@ class MessageMaintenanceRepository {
         List<Discarded> locked = shard.sql(jdbc, DISCARDED)
                 .param("until", until)
                 .param("limit", DISCARDED_GROUPS)
-                .query((row, n) -> new Discarded(row.getInt("consumer_group_id"), row.getLong("queue_id")))
+                .query((row, _) -> new Discarded(row.getInt("consumer_group_id"), row.getLong("queue_id")))
                 .list();
         return new Shard<>(locked, shard.queueIds());
     }
@@ -435,7 +435,7 @@ class MessageMaintenanceRepository {
                 .param("consumerGroupId", last.consumerGroupId())
                 .param("id", last.id())
                 .param("limit", ROWS)
-                .query((row, n) -> new Move(
+                .query((row, _) -> new Move(
                         row.getLong("queue_id"),
                         row.getInt("consumer_group_id"),
                         row.getLong("id"),
@@ -455,7 +455,7 @@ class MessageMaintenanceRepository {
     List<Long> nextQueueWithPayloads(Shard<MaintainedConsumerGroup> shard, long afterQueueId) {
         return shard.sql(jdbc, NEXT_WITH_PAYLOADS)
                 .param("after", afterQueueId)
-                .query((row, n) -> row.getLong("queue_id"))
+                .query((row, _) -> row.getLong("queue_id"))
                 .list();
     }
 
@@ -464,7 +464,7 @@ class MessageMaintenanceRepository {
                 .param("queueId", queueId)
                 .param("after", afterId)
                 .param("limit", ROWS)
-                .query((row, n) ->
+                .query((row, _) ->
                         new CheckedPayloads(row.getInt("checked"), row.getLong("last"), row.getLong("newest")))
                 .single();
     }

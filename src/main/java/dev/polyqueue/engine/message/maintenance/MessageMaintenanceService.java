@@ -220,7 +220,7 @@ public class MessageMaintenanceService {
                 .sorted(Comparator.comparingInt(Move::consumerGroupId).thenComparingLong(Move::id))
                 .limit(MessageMaintenanceRepository.ROWS) // beyond that, a shard may have more than it has returned
                 .toList();
-        lastMove = moves.isEmpty() ? BEFORE_ALL_MOVES : moves.get(moves.size() - 1);
+        lastMove = moves.isEmpty() ? BEFORE_ALL_MOVES : moves.getLast();
         return sum(shardRunner.maintain(
                 moves.stream().filter(move -> !move.current()).toList(),
                 Move::queueId,
@@ -254,14 +254,15 @@ public class MessageMaintenanceService {
                 .maintain(
                         List.of(queueId),
                         Long::longValue,
-                        shard -> List.of(repository.deleteSettledPayloads(queueId, after)))
+                        _ -> List.of(repository.deleteSettledPayloads(queueId, after)))
                 .values();
-        int checked = page.isEmpty() ? 0 : page.get(0).count();
+        int checked = page.isEmpty() ? 0 : page.getFirst().count();
         if (lastPayload == null && checked > 0) {
-            endOfPass = page.get(0).newest();
+            endOfPass = page.getFirst().newest();
         }
-        lastPayload =
-                checked > 0 && page.get(0).last() < endOfPass ? page.get(0).last() : null;
+        lastPayload = checked > 0 && page.getFirst().last() < endOfPass
+                ? page.getFirst().last()
+                : null;
         return checked;
     }
 

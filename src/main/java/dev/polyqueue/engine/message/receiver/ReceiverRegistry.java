@@ -118,9 +118,9 @@ public final class ReceiverRegistry implements QueueListener {
         WaitList.Key key = new WaitList.Key(receive.consumerGroup().name(), receive.channel(), receive.onlyNew());
         CompletableFuture<List<Delivery>> answer = new CompletableFuture<>();
         AtomicReference<WaitList> joined = new AtomicReference<>();
-        listsByQueue.compute(receive.queue().id(), (id, known) -> {
+        listsByQueue.compute(receive.queue().id(), (_, known) -> {
             Map<WaitList.Key, WaitList> lists = known == null ? new ConcurrentHashMap<>() : known;
-            WaitList list = lists.computeIfAbsent(key, absent -> new WaitList(receive.queue(), key, context));
+            WaitList list = lists.computeIfAbsent(key, _ -> new WaitList(receive.queue(), key, context));
             list.add(receive, noRoom ? 0 : receive.waitMillis(), answer);
             joined.set(list);
             return lists;
@@ -174,7 +174,7 @@ public final class ReceiverRegistry implements QueueListener {
         } else if (notificationsByQueue.merge(queueId, 1, Integer::sum) == 1) {
             // If the query fails, the next poll finds the messages
             CompletableFuture<?> woken = wakeThoseWithMessages(waiting, now -> now - NOTIFIED_MILLIS)
-                    .whenComplete((done, failure) -> {
+                    .whenComplete((_, _) -> {
                         if (Objects.requireNonNull(notificationsByQueue.remove(queueId)) > 1) {
                             onNotification(queueId);
                         }
@@ -270,7 +270,7 @@ public final class ReceiverRegistry implements QueueListener {
     /** Fails the receivers of a deleted queue. */
     @Override
     public void deleted(Queue queue) {
-        listsOf(queue.id()).forEach(list -> closeIf(list, any -> true));
+        listsOf(queue.id()).forEach(list -> closeIf(list, _ -> true));
     }
 
     /** Applies the changes of other servers to the queues that have receivers on this server. */
@@ -299,7 +299,7 @@ public final class ReceiverRegistry implements QueueListener {
 
     private void closeIf(WaitList list, Predicate<WaitList> condition) {
         AtomicBoolean removed = new AtomicBoolean();
-        listsByQueue.computeIfPresent(list.queue().id(), (id, lists) -> {
+        listsByQueue.computeIfPresent(list.queue().id(), (_, lists) -> {
             removed.set(condition.test(list) && lists.remove(list.key(), list));
             return lists.isEmpty() ? null : lists;
         });
@@ -335,7 +335,7 @@ public final class ReceiverRegistry implements QueueListener {
     }
 
     private void resume(String account) {
-        if (paused.computeIfPresent(account, (key, callers) -> callers > 1 ? callers - 1 : null) == null) {
+        if (paused.computeIfPresent(account, (_, callers) -> callers > 1 ? callers - 1 : null) == null) {
             ofAccount(account).forEach(list -> list.wake(0));
         }
     }

@@ -262,7 +262,7 @@ final class WaitList {
             int total = 0;
             for (Iterator<Receiver> each = receivers.iterator(); each.hasNext() && total < MAX_MESSAGES_PER_CLAIM; ) {
                 Receiver receiver = each.next();
-                if (!isDue(receiver) || !chosen.isEmpty() && !canJoin(receiver, chosen.get(0), total)) {
+                if (!isDue(receiver) || !chosen.isEmpty() && !canJoin(receiver, chosen.getFirst(), total)) {
                     continue;
                 }
                 if (hasLeft(receiver)) {
@@ -289,7 +289,7 @@ final class WaitList {
         if (chosen.isEmpty()) {
             return null;
         }
-        Receiver first = chosen.get(0);
+        Receiver first = chosen.getFirst();
         ConsumerGroup consumerGroup = consumerGroup(from);
         return new ClaimRequest(
                 from,
@@ -423,7 +423,7 @@ final class WaitList {
         });
         failures.watch(answered, "Cannot respond to a receiver");
         synchronized (this) {
-            handedOut = CompletableFuture.allOf(handedOut, answered.exceptionally(logged -> null));
+            handedOut = CompletableFuture.allOf(handedOut, answered.exceptionally(_ -> null));
         }
     }
 
@@ -518,7 +518,7 @@ final class WaitList {
                 .nextVisible(List.of(window(after, after + LOOK_AHEAD_MILLIS)))
                 .thenAccept(next -> {
                     // If it is already visible, another server held its lock during the claim.
-                    wakeAlarm.setNoLaterThan(Math.max(next.get(0), clock.now() + RETRY_AFTER_LOCK_MILLIS));
+                    wakeAlarm.setNoLaterThan(Math.max(next.getFirst(), clock.now() + RETRY_AFTER_LOCK_MILLIS));
                 });
         failures.watch(found, "Cannot find out when the next message becomes visible");
     }
@@ -572,12 +572,12 @@ final class WaitList {
 
     /** Gives all receivers an empty answer. A running claim finds them gone. */
     void endAllWaits() {
-        answerEmpty(removeReceivers(receiver -> true));
+        answerEmpty(removeReceivers(_ -> true));
     }
 
     /** Fails all receivers, because the queue or the consumer group no longer exists, and cancels the alarms. */
     void close() {
-        removeReceivers(receiver -> true)
+        removeReceivers(_ -> true)
                 .forEach(receiver -> receiver.answer.completeExceptionally(new QueueNotFoundException()));
         wakeAlarm.cancel();
         deadlineAlarm.cancel();

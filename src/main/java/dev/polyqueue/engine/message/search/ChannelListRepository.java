@@ -69,7 +69,7 @@ class ChannelListRepository {
     Listing readAll(Page page, long large) {
         return sql(READ_ALL, page)
                 .param("large", large)
-                .query((row, n) -> new Listing(
+                .query((row, _) -> new Listing(
                         names(row, "page").toList(),
                         row.getArray("sharing") != null,
                         names(row, "sharing").map(Channel::named).toList()))
@@ -80,7 +80,7 @@ class ChannelListRepository {
         return sql(READ_FIRST, page)
                 .param("bucket", ints(sharing, Channel::bucket))
                 .param("channel", texts(sharing, Channel::name))
-                .query((row, n) -> row.getString("channel"))
+                .query((row, _) -> row.getString("channel"))
                 .list();
     }
 

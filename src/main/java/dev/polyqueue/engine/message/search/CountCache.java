@@ -119,7 +119,7 @@ class CountCache {
         long askedAt = System.nanoTime();
         Predicate<Count> isUsable = count ->
                 count.startedAt - askedAt > 0 || mayBeCached && count.large() && askedAt - count.validUntil < 0;
-        Counter counter = counters.computeIfAbsent(key, missing -> new Counter(queue.account()));
+        Counter counter = counters.computeIfAbsent(key, _ -> new Counter(queue.account()));
         Count known = counter.latest;
         if (known != null && (isUsable.test(known) || (mayBeCached && known.large() && counter.lock.isLocked()))) {
             return known;

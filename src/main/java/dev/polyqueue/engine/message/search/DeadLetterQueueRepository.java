@@ -55,7 +55,7 @@ class DeadLetterQueueRepository {
     Set<Long> among(List<Long> queueIds) {
         List<Candidate> all = jdbc.sql(CANDIDATES)
                 .param("queueIds", longs(queueIds, Long::longValue))
-                .query((row, n) ->
+                .query((row, _) ->
                         new Candidate(row.getLong("id"), row.getInt("consumer_group_id"), row.getBoolean("named")))
                 .list();
         Set<Long> found = new HashSet<>();
@@ -65,7 +65,7 @@ class DeadLetterQueueRepository {
             found.addAll(shard.sql(jdbc, BEGIN_WITH_DEAD_LETTER)
                     .param("queue", longs(shard.rows(), Candidate::queueId))
                     .param("consumerGroupId", ints(shard.rows(), Candidate::consumerGroupId))
-                    .query((row, n) -> row.getLong("queue"))
+                    .query((row, _) -> row.getLong("queue"))
                     .list());
         }
         return found;

@@ -51,7 +51,7 @@ class MessagePresenceRepository {
                         .param(
                                 "fifo",
                                 booleans(shard.rows(), group -> group.queue().isFifo()))
-                        .query((row, n) -> row.getInt("consumer_group_id"))
+                        .query((row, _) -> row.getInt("consumer_group_id"))
                         .list()));
         return found;
     }

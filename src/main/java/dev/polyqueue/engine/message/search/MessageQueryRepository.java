@@ -308,7 +308,7 @@ class MessageQueryRepository {
                 .param("channel", texts(windows, window -> nameOf(window.channel())))
                 .param("after", longs(windows, VisibilityWindow::after))
                 .param("until", longs(windows, VisibilityWindow::until))
-                .query((row, n) -> new NextVisible(row.getInt("position"), row.getLong("visible_at")))
+                .query((row, _) -> new NextVisible(row.getInt("position"), row.getLong("visible_at")))
                 .list();
     }
 
@@ -344,7 +344,7 @@ class MessageQueryRepository {
                 .param("limit", limit)
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
-                .query((row, n) -> row.getString("channel"))
+                .query((row, _) -> row.getString("channel"))
                 .list();
     }
 
@@ -355,7 +355,7 @@ class MessageQueryRepository {
                 : jdbc.sql(NEWEST_ID).param("bucket", ints(channels, Channel::bucket));
         return select.param("queueId", queue.id())
                 .param("consumerGroupId", ints(queue.allConsumerGroups(), ConsumerGroup::id))
-                .query((row, n) -> row.getLong("id"))
+                .query((row, _) -> row.getLong("id"))
                 .single();
     }
 
@@ -374,7 +374,7 @@ class MessageQueryRepository {
                 .param("sentAfter", sentAfter)
                 .param("now", now)
                 .param("limit", limit)
-                .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
+                .query((row, _) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
                 .list();
     }
 
@@ -395,7 +395,7 @@ class MessageQueryRepository {
                 .param("limit", browse.limit())
                 .param("bytes", browse.bytes())
                 .param("maxMessageBytes", maxMessageBytes)
-                .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
+                .query((row, _) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
                 .list();
     }
 
@@ -434,10 +434,10 @@ class MessageQueryRepository {
         return count.param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
-                .query((row, n) ->
+                .query((row, _) ->
                         new MessageCounts(row.getLong("visible"), row.getLong("in_flight"), row.getLong("delayed")))
                 .list()
-                .get(0);
+                .getFirst();
     }
 
     /**
@@ -449,9 +449,9 @@ class MessageQueryRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("sentAfter", sentAfter)
-                .query((row, n) -> row.getLong("in_flight"))
+                .query((row, _) -> row.getLong("in_flight"))
                 .list()
-                .get(0);
+                .getFirst();
     }
 
     /** The size in bytes of the bodies and user attributes of messages sent after the given time. */
@@ -464,9 +464,9 @@ class MessageQueryRepository {
         return size.param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
-                .query((row, n) -> row.getLong("bytes"))
+                .query((row, _) -> row.getLong("bytes"))
                 .list()
-                .get(0);
+                .getFirst();
     }
 
     private StatementSpec inFifo(String forAll, String forChannel, @Nullable Channel channel) {

@@ -477,7 +477,7 @@ class MessageSearchRepository {
                 .param("bodyBytes", PREVIEW_BYTES)
                 .param("maxCounted", MessageGroup.MAX_COUNTED)
                 .param("limit", limit)
-                .query((row, n) -> new MessageGroup(
+                .query((row, _) -> new MessageGroup(
                         row.getString("message_group"),
                         found(row),
                         row.getInt("messages"),
@@ -492,7 +492,7 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
-                .query((row, n) -> new MessageGroups(groups, row.getLong("total"), row.getLong("blocked")))
+                .query((row, _) -> new MessageGroups(groups, row.getLong("total"), row.getLong("blocked")))
                 .optional()
                 .orElseThrow();
     }
@@ -503,7 +503,7 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("bucket", bucket)
-                .query((row, n) -> row.getInt("bucket"))
+                .query((row, _) -> row.getInt("bucket"))
                 .optional();
     }
 
@@ -517,7 +517,7 @@ class MessageSearchRepository {
                     .param("consumerGroupId", consumerGroupId)
                     .param("messageGroup", position.messageGroup())
                     .param("sequence", position.sequence())
-                    .query((row, n) -> found(row))
+                    .query((row, _) -> found(row))
                     .optional();
         }
         Optional<FoundMessage> unmoved = findAt(queue, consumerGroupId, position, withBody);
@@ -533,7 +533,7 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("ids", longs(ids, Long::longValue))
-                .query((row, n) ->
+                .query((row, _) ->
                         MessagePosition.standard(row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id")))
                 .optional();
     }
@@ -545,7 +545,7 @@ class MessageSearchRepository {
                         .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))
-                        .query((row, n) ->
+                        .query((row, _) ->
                                 new MessagePosition(0, 0, 0, row.getLong("sequence"), row.getString("message_group")))
                         .optional()
                 : position(queue, consumerGroupId, ids);
@@ -565,7 +565,7 @@ class MessageSearchRepository {
                 .param("bucket", position.bucket())
                 .param("visibleAt", position.visibleAt())
                 .param("id", position.id())
-                .query((row, n) -> found(row))
+                .query((row, _) -> found(row))
                 .optional();
     }
 
@@ -599,7 +599,7 @@ class MessageSearchRepository {
     private static byte[] decodedIfBase64(String text) {
         try {
             return text.length() % 4 == 0 ? Base64.getDecoder().decode(text) : utf8(text);
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException _) {
             return utf8(text);
         }
     }

@@ -124,7 +124,7 @@ public class MessageSearchService {
         if (rows.isEmpty()) {
             return new SearchPage(List.of(), null, 0);
         }
-        Row last = rows.get(rows.size() - 1);
+        Row last = rows.getLast();
         return new SearchPage(matching(rows), last.found().position(), last.number());
     }
 
@@ -134,7 +134,7 @@ public class MessageSearchService {
         if (rows.isEmpty()) {
             return new SearchPage(List.of(), null, 0);
         }
-        Row last = rows.get(rows.size() - 1);
+        Row last = rows.getLast();
         long lastId = last.found().position().id();
         boolean hasMore = repository.hasAfter(search, lastId);
         return new SearchPage(matching(rows), hasMore ? MessagePosition.afterId(lastId) : null, last.number(), true);
@@ -168,7 +168,7 @@ public class MessageSearchService {
                     bytes += each.message().body().length
                             + each.message().attributes().valueBytes();
                 }
-                Row last = rows.get(rows.size() - 1);
+                Row last = rows.getLast();
                 read += last.number();
                 position = last.found().position();
             }

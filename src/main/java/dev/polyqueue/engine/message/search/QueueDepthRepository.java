@@ -160,7 +160,7 @@ class QueueDepthRepository {
                 .param("now", times.service())
                 .param("noisyMessages", MessageCounts.NOISY_MESSAGES)
                 .param("noisyOneIn", MessageCounts.NOISY_ONE_IN)
-                .query((row, n) -> {
+                .query((row, _) -> {
                     Counted group = Objects.requireNonNull(groups.get(row.getInt("consumer_group_id")));
                     return new Share(group, depth(row, group.key()));
                 })
@@ -182,7 +182,7 @@ class QueueDepthRepository {
 
     List<Move> moves() {
         return jdbc.sql(MOVES)
-                .query((row, n) -> new Move(row.getLong("queue_id"), row.getLong("moved"), row.getLong("to_move")))
+                .query((row, _) -> new Move(row.getLong("queue_id"), row.getLong("moved"), row.getLong("to_move")))
                 .list();
     }
 

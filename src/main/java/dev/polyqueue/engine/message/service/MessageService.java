@@ -114,7 +114,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
         return call.get()
                 .exceptionallyCompose(failure ->
                         EngineException.causeOf(failure) instanceof QueueChangedException && triesLeft > 1
-                                ? READY.thenComposeAsync(ready -> onCurrentQueue(call, triesLeft - 1), retries)
+                                ? READY.thenComposeAsync(_ -> onCurrentQueue(call, triesLeft - 1), retries)
                                 : CompletableFuture.failedFuture(failure));
     }
 
@@ -202,21 +202,19 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
         long wanted = receive.visibilityTimeoutMillis();
         LongSupplier stopwatch = startStopwatch(receive.queue());
         return store.repeatAttempt(receive.queue(), receive.consumerGroup(), attemptId, guard.timeoutMillis(wanted))
-                .thenCompose(attempt -> {
-                    if (attempt instanceof Attempt.Repeated repeated) {
+                .thenCompose(attempt -> switch (attempt) {
+                    case Attempt.Repeated(List<Delivery> deliveries) -> {
                         long lost = stopwatch.getAsLong();
                         if (!guard.isLate(wanted, lost)) {
-                            return CompletableFuture.completedFuture(repeated.deliveries());
+                            yield CompletableFuture.completedFuture(deliveries);
                         }
                         guard.recordLoss(lost);
-                        return triesLeft == 1 || receive.caller().hasGivenUp()
+                        yield triesLeft == 1 || receive.caller().hasGivenUp()
                                 ? CompletableFuture.failedFuture(new OverloadedException())
                                 : repeatOrClaim(receive, guard, triesLeft - 1);
                     }
-                    if (attempt instanceof Attempt.NotRepeatable) {
-                        return CompletableFuture.failedFuture(new AttemptNotRepeatableException());
-                    }
-                    return claimAndRemember(receive, new TimeoutGuard(), MAX_LATE_CLAIMS);
+                    case Attempt.NotRepeatable() -> CompletableFuture.failedFuture(new AttemptNotRepeatableException());
+                    case Attempt.Fresh() -> claimAndRemember(receive, new TimeoutGuard(), MAX_LATE_CLAIMS);
                 });
     }
 
@@ -249,19 +247,19 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
         List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
         LongSupplier stopwatch = startStopwatch(queue);
         return store.rememberAttempt(queue, receive.consumerGroup(), attemptId, receipts)
-                .whenComplete((remembered, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure != null) {
                         takeBack.run();
                     }
                 })
-                .thenCompose(remembered -> {
+                .thenCompose(_ -> {
                     boolean gaveUp = receive.caller().hasGivenUp();
                     long lost = stopwatch.getAsLong();
                     if (!gaveUp && !guard.isLate(receive.visibilityTimeoutMillis(), lost)) {
                         long spare = guard.spareMillis(receive.visibilityTimeoutMillis(), lost);
                         CompletableFuture<?> confirmed = store.confirm(queue, deliveries, spare);
                         boolean waits = !confirmed.isDone();
-                        return confirmed.thenApply(ended -> {
+                        return confirmed.thenApply(_ -> {
                             if (waits && receive.caller().hasGivenUp()) {
                                 takeBack.run();
                                 return List.<Delivery>of();
@@ -287,7 +285,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                         rule,
                         current -> deliveryStore.delete(
                                 queue, current, rule, settled -> observer.deleted(queue, current, settled)))
-                .whenComplete((settled, failure) -> {
+                .whenComplete((_, _) -> {
                     // In a FIFO queue, the next message of each message group may be free.
                     if (queue.hasFifoChannels()) {
                         receipts.forEach(receipt -> wakeAt(queue, receipt, startedAt));
@@ -313,7 +311,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                         rule,
                         current -> deliveryStore.changeVisibility(
                                 queue, current, rule, settled -> observer.visibilityChanged(queue, current, settled)))
-                .whenComplete((settled, failure) -> {
+                .whenComplete((_, _) -> {
                     long now = clocks.now(queue.account());
                     for (VisibilityChange change : changes) {
                         Receipt receipt = change.receipt();
@@ -354,7 +352,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
                 rule == ReceiptRule.LATEST && items.stream().map(receipt).anyMatch(each -> mayBeExhausted(queue, each))
                         ? moveDueDeadLetters(queue)
                         : READY;
-        return ready.thenCompose(moved -> settleCurrent(queue, items, receipt, call));
+        return ready.thenCompose(_ -> settleCurrent(queue, items, receipt, call));
     }
 
     /**
@@ -420,7 +418,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
 
     /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
     public MessageCounts counts(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return countEach(queue, List.of(consumerGroup), channel).get(0);
+        return countEach(queue, List.of(consumerGroup), channel).getFirst();
     }
 
     /** Like {@link #counts} for several consumer groups, but checks only once for due dead letters. */

@@ -32,8 +32,8 @@ final class Recipients {
     List<ConsumerGroup> of(Queue queue, NewMessage message) {
         List<ConsumerGroup> consumerGroups = queue.allConsumerGroups();
         if (consumerGroups.size() == 1
-                && consumerGroups.get(0).enabled()
-                && consumerGroups.get(0).filter() == null) {
+                && consumerGroups.getFirst().enabled()
+                && consumerGroups.getFirst().filter() == null) {
             return consumerGroups;
         }
         List<ConsumerGroup> chosen = new ArrayList<>(consumerGroups.size());

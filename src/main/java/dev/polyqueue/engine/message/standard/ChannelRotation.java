@@ -48,13 +48,13 @@ final class ChannelRotation {
                 .map(request -> new ChannelSearch(
                         request,
                         times.of(request.queue().account()),
-                        lastBuckets.get(request.consumerGroup().id(), id -> Buckets.DEFAULT),
+                        lastBuckets.get(request.consumerGroup().id(), _ -> Buckets.DEFAULT),
                         CHOICES + request.limits().length - 1)) // each receiver may empty a channel
                 .toList();
         Map<ClaimRequest, Turn> turns = new IdentityHashMap<>();
         deliveries.visibleChannels(searches).forEach((search, found) -> {
             List<Integer> buckets = withDefault(search, found);
-            lastBuckets.put(search.consumerGroupId(), buckets.get(buckets.size() - 1));
+            lastBuckets.put(search.consumerGroupId(), buckets.getLast());
             turns.put(search.request(), new Turn(buckets, found.size() == search.limit()));
         });
         return turns;

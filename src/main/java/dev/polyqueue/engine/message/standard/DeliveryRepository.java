@@ -570,7 +570,7 @@ public class DeliveryRepository {
                             DELETE,
                             ARCHIVE,
                             sql -> withKeys(sql, part).param("receives", ints(part.rows(), DeliveryKey::receiveCount)),
-                            (row, n) -> new DeliveryId(
+                            (row, _) -> new DeliveryId(
                                     row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id"))));
         }
         return deleted;
@@ -627,7 +627,7 @@ public class DeliveryRepository {
                     .update();
             if (confirmed < keys.size()) {
                 skipped.addAll(withKeys(part.sql(jdbc, FIND_UNCONFIRMED), keys)
-                        .query((row, number) -> row.getLong("change_id"))
+                        .query((row, _) -> row.getLong("change_id"))
                         .list());
             }
         }
@@ -696,13 +696,13 @@ public class DeliveryRepository {
                 .param("channel", texts(distinct, Channel::name))
                 .param("newestId", newestId)
                 .param("limit", MAX_PURGED_PER_STEP)
-                .query((row, n) -> {
+                .query((row, _) -> {
                     Integer[] groups =
                             (Integer[]) row.getArray("consumer_group_ids").getArray();
                     Long[] ids = (Long[]) row.getArray("ids").getArray();
                     Map<Integer, List<Long>> byGroup = new HashMap<>();
                     for (int i = 0; i < ids.length; i++) {
-                        byGroup.computeIfAbsent(groups[i], group -> new ArrayList<>())
+                        byGroup.computeIfAbsent(groups[i], _ -> new ArrayList<>())
                                 .add(ids[i]);
                     }
                     int found = row.getInt("found");

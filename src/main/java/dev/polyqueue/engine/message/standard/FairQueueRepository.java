@@ -122,13 +122,13 @@ class FairQueueRepository {
                 .param("consumerGroupId", request.consumerGroup().id())
                 .param("now", now)
                 .param("sentAfter", request.queue().expiredUntil(now))
-                .query((row, n) -> {
+                .query((row, _) -> {
                     byGroup.put(row.getLong("message_group_hash"), row.getLong("in_flight"));
                     return row.getLong("total");
                 })
                 .list();
         byGroup.remove(NewDelivery.NO_MESSAGE_GROUP);
-        return new InFlightCounts(totals.isEmpty() ? 0 : totals.get(0), byGroup);
+        return new InFlightCounts(totals.isEmpty() ? 0 : totals.getFirst(), byGroup);
     }
 
     /**
@@ -156,7 +156,7 @@ class FairQueueRepository {
                 .param("maxMessageBytes", maxMessageBytes)
                 .param("maxReceives", request.maxReceives())
                 .param("limit", limit)
-                .query((row, n) -> new Found(LockedDelivery.read(request, row), row.getLong("first_visible_at")))
+                .query((row, _) -> new Found(LockedDelivery.read(request, row), row.getLong("first_visible_at")))
                 .list();
     }
 }

@@ -41,7 +41,7 @@ class FairQueueScheduler {
             Predicate<LockedDelivery> isDeliverable) {
         InFlightCounts counts =
                 inFlight.get(request.consumerGroup().id(), now, () -> repository.countInFlight(request, now));
-        DeliveryKey first = oldest.get(0).key();
+        DeliveryKey first = oldest.getFirst().key();
         return new FairOrder(counts, isDeliverable, groups -> {
                     List<LockedDelivery> locked = lock(request, now, first, groups, wanted);
                     return locked.size() == wanted && !locked.stream().allMatch(isDeliverable)
@@ -66,7 +66,7 @@ class FairQueueScheduler {
                     .findFirst();
             if (earliest.isPresent()) {
                 scan.found(earliest.get().firstVisibleAt(), 0, now);
-            } else if (found.size() < limit || found.get(0).row().key().bucket() > scan.bucket()) {
+            } else if (found.size() < limit || found.getFirst().row().key().bucket() > scan.bucket()) {
                 scan.foundNothing(now);
             }
         }

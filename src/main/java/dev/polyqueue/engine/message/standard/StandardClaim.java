@@ -168,8 +168,9 @@ final class StandardClaim {
     List<SelectedDelivery> select(BucketSearch search, List<LockedDelivery> found) {
         int wanted = search.limit();
         List<LockedDelivery> locked = lockMoreIfUndeliverable(search, found);
-        boolean fair =
-                !request.onlyNew() && locked.size() >= wanted && locked.get(0).hasMessageGroup();
+        boolean fair = !request.onlyNew()
+                && locked.size() >= wanted
+                && locked.getFirst().hasMessageGroup();
         if (fair) {
             BucketSearch ungrouped = search(UNGROUPED_BUCKETS, wanted);
             List<LockedDelivery> oldest = Stream.concat(

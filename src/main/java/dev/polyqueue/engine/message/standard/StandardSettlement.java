@@ -93,7 +93,7 @@ final class StandardSettlement {
 
     /** Deletes or hides the deliveries with the given keys, and removes those that it found from {@code open}. */
     private void apply(List<DeliveryKey> keys, Map<DeliveryId, Settlement> open) {
-        boolean deletes = settlementAt(keys.get(0), open).deletes();
+        boolean deletes = settlementAt(keys.getFirst(), open).deletes();
         Set<DeliveryId> found =
                 deletes ? deliveries.delete(keys, archiving) : deliveries.hide(keys, key -> settlementAt(key, open));
         for (DeliveryId id : found) {

@@ -34,8 +34,8 @@ public record JointWrite<T>(Writer<T> writer, T change, long key, int rows, long
     /** Calls each writer once, in the current transaction. Returns the writes that were refused, by identity. */
     public static Set<JointWrite<?>> writeAll(List<JointWrite<?>> writes) {
         Map<Writer<?>, List<JointWrite<?>>> byWriter = new LinkedHashMap<>();
-        writes.forEach(write -> byWriter.computeIfAbsent(write.writer, writer -> new ArrayList<>())
-                .add(write));
+        writes.forEach(write ->
+                byWriter.computeIfAbsent(write.writer, _ -> new ArrayList<>()).add(write));
         Set<JointWrite<?>> refused = Collections.newSetFromMap(new IdentityHashMap<>());
         byWriter.forEach((writer, own) -> {
             List<Boolean> made = write(writer, own);

@@ -66,7 +66,7 @@ public class WatermarkCache {
         Range range = new Range(
                 request.queue().account(), request.consumerGroup().id(), bucket, subset, request.maxReceives());
         // Stored in the mark, because the claim may find enough messages before it reaches this range.
-        Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
+        Mark mark = marks.computeIfPresent(range, (_, known) -> known.notAfter(request.visibleSince()));
         return new Scan(bucket, range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);
     }
 

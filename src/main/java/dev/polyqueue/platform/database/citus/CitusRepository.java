@@ -60,7 +60,7 @@ public class CitusRepository {
     public List<Answer> askWorkers(String query) {
         return jdbc.sql(ON_WORKERS)
                 .param("command", query)
-                .query((row, n) ->
+                .query((row, _) ->
                         new Answer(row.getString("worker"), row.getBoolean("success"), row.getString("result")))
                 .list();
     }
@@ -76,7 +76,7 @@ public class CitusRepository {
 
     /** Returns one unused queue ID per node with shards, chosen so that the queue's messages would be on that node. */
     public List<Long> unusedQueueIdOfEachNode() {
-        return jdbc.sql(ONE_FOR_EACH_NODE).query((row, n) -> row.getLong("id")).list();
+        return jdbc.sql(ONE_FOR_EACH_NODE).query((row, _) -> row.getLong("id")).list();
     }
 
     /** Writes enough to need new space on the coordinator's disk. The transaction must roll back. */

@@ -61,15 +61,15 @@ public final class CitusSetup {
                     + " does not have the citus extension. Create the extension, or remove the setting.");
         }
         List<Member> members = members(connection);
-        if (!members.isEmpty() && !members.get(0).coordinator()) {
+        if (!members.isEmpty() && !members.getFirst().coordinator()) {
             return Optional.of("The Citus cluster for " + database
                     + " has no coordinator host set. Run SELECT citus_set_coordinator_host('host', port) on the"
                     + " coordinator, and point POLYQUEUE_DATABASE_URL at it.");
         }
-        if (!members.isEmpty() && !members.get(0).self()) {
+        if (!members.isEmpty() && !members.getFirst().self()) {
             return Optional.of("The database " + database
                     + " is a Citus worker. Point POLYQUEUE_DATABASE_URL at the coordinator, which this worker knows as "
-                    + members.get(0).address() + ". List workers in POLYQUEUE_DATABASE_NODES.");
+                    + members.getFirst().address() + ". List workers in POLYQUEUE_DATABASE_NODES.");
         }
         return nodes.stream()
                 .flatMap(node -> checkNode(database, node, members, connector).stream())
@@ -111,7 +111,7 @@ public final class CitusSetup {
                     .filter(Member::self)
                     .map(Member::address)
                     .findAny();
-        } catch (SQLException | DataAccessException down) {
+        } catch (SQLException | DataAccessException _) {
             return Optional.empty();
         }
     }
@@ -121,7 +121,7 @@ public final class CitusSetup {
         return isInstalled(connection)
                 ? jdbc(connection)
                         .sql(MEMBERS)
-                        .query((row, n) -> new Member(
+                        .query((row, _) -> new Member(
                                 row.getString("address"), row.getBoolean("coordinator"), row.getBoolean("self")))
                         .list()
                 : List.of();

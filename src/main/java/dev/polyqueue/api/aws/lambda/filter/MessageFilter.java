@@ -44,7 +44,7 @@ public final class MessageFilter {
     private static JsonNode read(String text) {
         try {
             return Json.readTree(text);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             throw new InvalidPatternException("Filter is not valid JSON");
         }
     }

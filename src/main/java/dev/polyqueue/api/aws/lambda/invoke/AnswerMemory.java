@@ -27,12 +27,12 @@ final class AnswerMemory {
 
     /** Completes when a large answer of the URL may be read. The turn lasts until {@code end} completes. */
     CompletableFuture<?> awaitTurn(String url, CompletableFuture<?> end) {
-        return take(url, 1, end).thenCompose(own -> take(ALL_URLS, turns, end));
+        return take(url, 1, end).thenCompose(_ -> take(ALL_URLS, turns, end));
     }
 
     private CompletableFuture<Permit> take(String key, int limit, CompletableFuture<?> end) {
         Permit permit = permits.request(key, limit);
-        var unused = end.whenComplete((result, failure) -> permit.close());
+        var _ = end.whenComplete((_, _) -> permit.close());
         return permit.granted();
     }
 }

@@ -37,7 +37,7 @@ final class ErrorObject {
                 ObjectReadContext.empty(),
                 new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8))) {
             error.read(parser);
-        } catch (JacksonException malformed) {
+        } catch (JacksonException _) {
             return error.description();
         }
         return error.description();

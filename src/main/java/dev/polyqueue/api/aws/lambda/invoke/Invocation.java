@@ -47,7 +47,7 @@ final class Invocation {
         Runnable abort = () -> exchange.abort("the invocation timed out");
         if (exchange.isSent()) {
             exchange.after(grace, abort);
-            var unused = accountReset.thenRun(abort);
+            var _ = accountReset.thenRun(abort);
         } else {
             abort.run(); // no function runs without its event, which would otherwise stay in memory
         }

@@ -66,12 +66,12 @@ public class Invoker implements ServerState {
         HttpAddress to = address(endpoint.url().toString());
         Permit permit = semaphore.request(endpoint.url().toString(), endpoint.concurrency());
         CompletableFuture<InvocationPermit> result = new CompletableFuture<>();
-        var unused = result.whenComplete((granted, cancellation) -> {
+        var _ = result.whenComplete((_, cancellation) -> {
             if (cancellation != null) {
                 permit.close();
             }
         });
-        var unusedGrant = permit.granted()
+        var _ = permit.granted()
                 .thenRun(() ->
                         result.complete(new InvocationPermit(permit, event -> invoke(endpoint, to, permit, event))));
         return result;
@@ -86,7 +86,7 @@ public class Invoker implements ServerState {
         Invocation invocation =
                 new Invocation(endpoint.function().account(), endpoint, exchange, settings.maxDuration());
         running.add(invocation);
-        var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
+        var _ = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
         CompletableFuture<?> ended = exchange.ended().thenAccept(response -> {
             String url = endpoint.url().toString();
             Outcome outcome = Outcomes.of(endpoint, response, exchange.isSent(), answered.contains(url));

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class KeyedSemaphore {
     }
 
     private synchronized @Nullable Permit admitNext(Line line) {
-        Permit first = line.waiting.isEmpty() ? null : line.waiting.iterator().next();
+        Permit first = line.waiting.isEmpty() ? null : line.waiting.getFirst();
         int taken = line.holders.size();
         if (first != null && taken < first.limit && line.holders.stream().allMatch(holder -> taken < holder.limit)) {
             line.waiting.remove(first);
@@ -58,7 +59,7 @@ final class KeyedSemaphore {
     private static final class Line {
 
         final String key;
-        final Set<Permit> waiting = new LinkedHashSet<>();
+        final SequencedSet<Permit> waiting = new LinkedHashSet<>();
         final Set<Permit> holders = new HashSet<>();
         boolean granting;
 

@@ -139,7 +139,7 @@ public class MappingService {
         RemoteFunction.Handler handler = new RemoteFunction.Handler(UUID.randomUUID(), endpoint, concurrency);
         return functions
                 .setHandler(function, handler)
-                .map(set -> handler.id())
+                .map(_ -> handler.id())
                 .orElseThrow(LambdaError.NOT_FOUND::exception);
     }
 

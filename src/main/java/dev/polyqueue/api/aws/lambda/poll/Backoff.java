@@ -5,7 +5,7 @@ import dev.polyqueue.api.aws.lambda.poll.EventBatch.Purpose;
 import dev.polyqueue.engine.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Slows a mapping down while its endpoint keeps failing, so that an outage doesn't use up the receives of a whole queue
@@ -31,7 +31,7 @@ final class Backoff {
 
     private final Clock realClock;
     private final Clock accountClock;
-    private final Map<String, Integer> failuresByMessageId = new LinkedHashMap<>();
+    private final SequencedMap<String, Integer> failuresByMessageId = new LinkedHashMap<>();
     private long failedMessages;
     private long pauseMillis;
     private boolean newMessagesHaveTurn;
@@ -52,7 +52,7 @@ final class Backoff {
             newMessagesHaveTurn = true;
             // Invocations that fail together share a pause
             if (counted > 0 && isActive() && !isPaused() && batch.purpose() != Purpose.TRIAL) {
-                pauseMillis = Math.min(Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis), MAX_PAUSE_MILLIS);
+                pauseMillis = Math.clamp(2 * pauseMillis, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
                 realEnd = realClock.now() + pauseMillis;
                 accountEnd = Long.MAX_VALUE;
             }
@@ -93,7 +93,7 @@ final class Backoff {
     private void rememberFailure(HeldMessage message) {
         failuresByMessageId.merge(message.id(), 1, Integer::sum);
         if (failuresByMessageId.size() > MAX_REMEMBERED_MESSAGES) {
-            failuresByMessageId.remove(failuresByMessageId.keySet().iterator().next());
+            failuresByMessageId.pollFirstEntry();
         }
     }
 

@@ -117,7 +117,7 @@ final class BatchReader {
         receive = messages.receive(request)
                 .thenApply(
                         deliveries -> new Claimed(queue, trigger, deliveries, memory.reserve(url, bytes(deliveries))));
-        var unused = receive.whenComplete((claimed, failure) -> onReceived.run());
+        var _ = receive.whenComplete((_, _) -> onReceived.run());
     }
 
     private static long bytes(List<Delivery> deliveries) {
@@ -161,7 +161,7 @@ final class BatchReader {
                                 deadline);
                 List<HeldMessage> fate = matches ? received.accepted() : received.refused();
                 (received.undecided().isEmpty() ? fate : received.undecided()).add(message);
-            } catch (FilterDeadline.ExceededException tooSlow) {
+            } catch (FilterDeadline.ExceededException _) {
                 received.undecided().add(message);
             }
         }

@@ -41,7 +41,7 @@ record BatchResponse(
             BatchResponse response = readResponse(json, batch);
             require(json.nextToken() == null, "it is not JSON");
             return response;
-        } catch (JacksonException notJson) {
+        } catch (JacksonException _) {
             return failure(batch, INVALID + "it is not JSON");
         } catch (InvalidResponseException invalid) {
             return new BatchResponse(batch, INVALID + invalid.getMessage(), false, invalid.misspelling);

@@ -95,7 +95,7 @@ final class EventBatch {
 
     void askForPermit(Endpoint endpoint) {
         permit = invoker.awaitPermit(endpoint);
-        var unused = permit.thenRun(onChange);
+        var _ = permit.thenRun(onChange);
     }
 
     void giveUpPermit() {
@@ -114,7 +114,7 @@ final class EventBatch {
         // The answer is read on the invoker's thread, so that it is freed before the next large one is admitted.
         invocation = permit.join().invoke(() -> SqsEvent.of(records)).thenApply(outcome -> read(outcome, ids));
         permit = null;
-        var unused = invocation.whenComplete((result, failure) -> onChange.run());
+        var _ = invocation.whenComplete((_, _) -> onChange.run());
     }
 
     private static Result read(Outcome outcome, Set<String> ids) {

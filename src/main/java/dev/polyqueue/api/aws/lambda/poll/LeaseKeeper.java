@@ -136,7 +136,7 @@ final class LeaseKeeper {
         if (renewal.isDone() && !due.isEmpty()) {
             renewal = write(
                     READY,
-                    () -> hide(due, receipt -> from + LEASE_MILLIS).whenComplete((results, failure) -> {
+                    () -> hide(due, _ -> from + LEASE_MILLIS).whenComplete((results, failure) -> {
                         for (int i = 0; i < due.size(); i++) {
                             if (failure == null) {
                                 due.get(i).renewed(results.get(i));
@@ -196,7 +196,7 @@ final class LeaseKeeper {
                 .map(VisibilityChange::takeBack)
                 .toList();
         ReceiptRule rule = mayHaveMoved ? ReceiptRule.LATEST : ReceiptRule.ONCE;
-        var unused = write(READY, () -> messages.changeVisibility(queue(), changes, rule));
+        var _ = write(READY, () -> messages.changeVisibility(queue(), changes, rule));
     }
 
     /** Records the error in the messages' attempts, and lets them return when they would have without a lease. */
@@ -229,7 +229,7 @@ final class LeaseKeeper {
     private synchronized void end(List<HeldMessage> ended, Supplier<CompletableFuture<?>> call) {
         if (!ended.isEmpty()) {
             forget(ended);
-            var unused = write(renewal, call);
+            var _ = write(renewal, call);
         }
     }
 
@@ -252,7 +252,7 @@ final class LeaseKeeper {
     /** The result never fails. */
     private CompletableFuture<?> write(CompletableFuture<?> after, Supplier<CompletableFuture<?>> call) {
         writes.incrementAndGet();
-        CompletableFuture<?> written = after.thenCompose(ready -> attempt(call, MAX_ATTEMPTS))
+        CompletableFuture<?> written = after.thenCompose(_ -> attempt(call, MAX_ATTEMPTS))
                 .exceptionally(failure -> {
                     String name = queue().key().name();
                     failures.log(failure, "Cannot delete or release messages from queue {}", name);
@@ -261,7 +261,7 @@ final class LeaseKeeper {
                     }
                     return null;
                 });
-        var unused = written.thenRun(() -> {
+        var _ = written.thenRun(() -> {
             writes.decrementAndGet();
             onWritten.run();
         });
@@ -271,7 +271,7 @@ final class LeaseKeeper {
     private CompletableFuture<Void> attempt(Supplier<CompletableFuture<?>> call, int attemptsLeft) {
         return CompletableFuture.allOf(call.get())
                 .exceptionallyCompose(failure -> attemptsLeft > 1
-                        ? READY.thenComposeAsync(paused -> attempt(call, attemptsLeft - 1), afterPause)
+                        ? READY.thenComposeAsync(_ -> attempt(call, attemptsLeft - 1), afterPause)
                         : CompletableFuture.failedFuture(failure));
     }
 }

@@ -45,7 +45,7 @@ final class NextBatch {
     }
 
     private long windowStart() {
-        return messages.get(0).receipt().receivedAt();
+        return messages.getFirst().receipt().receivedAt();
     }
 
     /** How many messages fit into one event. The first always does. */

@@ -38,7 +38,7 @@ final class OutcomeHandler {
         // A trial ignores the pause, so it must not make a dead letter of what may be an outage's victim
         if (batch.purpose() == EventBatch.Purpose.TRIAL
                 && result.outcome() == Outcome.Kind.ENDPOINT_ERROR
-                && batch.messages().get(0).receipt().isLastReceive(leases.queue())) {
+                && batch.messages().getFirst().receipt().isLastReceive(leases.queue())) {
             leases.release(batch.messages());
             return;
         }

@@ -180,7 +180,7 @@ final class Poller {
             receive(queue);
             alarm.setNoLaterThan(
                     Math.min(leases.renew(), wantedMessages > 0 ? next.windowEnd(definition()) : Long.MAX_VALUE));
-        } catch (StoreUnavailableException unavailable) {
+        } catch (StoreUnavailableException _) {
             pause();
         } catch (RuntimeException bug) {
             log.error("{} failed", MappingReporter.describe(trigger.mapping()), bug);
@@ -311,7 +311,7 @@ final class Poller {
                 batch.retain(stillWanted);
                 if (paused && batch.purpose() != Purpose.TRIAL) { // each of its messages gets its own trial
                     next.add(batch.messages());
-                    batch.retain(all -> List.of());
+                    batch.retain(_ -> List.of());
                 }
                 if (batch.messages().isEmpty()) {
                     batch.giveUpPermit();
@@ -349,7 +349,7 @@ final class Poller {
         if (realNow() < suspectsWaitUntil) {
             realAlarm.setNoLaterThan(suspectsWaitUntil);
         } else if (isBelowMaximumConcurrency()) {
-            suspects.get(0).askForPermit(trigger.endpoint());
+            suspects.getFirst().askForPermit(trigger.endpoint());
         }
     }
 

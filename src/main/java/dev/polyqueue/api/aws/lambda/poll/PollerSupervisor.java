@@ -180,7 +180,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
     }
 
     private void start(Trigger trigger) {
-        running.computeIfAbsent(trigger.mapping().id(), id -> new Poller(trigger, services))
+        running.computeIfAbsent(trigger.mapping().id(), _ -> new Poller(trigger, services))
                 .update(trigger);
     }
 
@@ -222,7 +222,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
         List<OptionalLong> before = idleMarks(account);
         return before.contains(OptionalLong.empty())
                 ? FALSE
-                : receivers.serve(account).thenApplyAsync(served -> before.equals(idleMarks(account)), executor);
+                : receivers.serve(account).thenApplyAsync(_ -> before.equals(idleMarks(account)), executor);
     }
 
     private List<OptionalLong> idleMarks(String account) {
@@ -281,7 +281,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
                         .distinct()
                         .map(receivers::serve)
                         .toArray(CompletableFuture[]::new))
-                .thenCompose(served ->
+                .thenCompose(_ ->
                         repeat(() -> stopped.stream().allMatch(Poller::hasReleased) ? TRUE : FALSE, STOP_TIMEOUT));
     }
 
@@ -296,7 +296,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
                             failures.log(failure, "Cannot wait for the mappings to release their messages");
                             return false;
                         })
-                        .thenCompose(released ->
+                        .thenCompose(_ ->
                                 repeat(() -> all.stream().allMatch(Poller::isFinished) ? TRUE : FALSE, STOP_TIMEOUT))
                         .completeOnTimeout(false, STOP_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                         .join();
@@ -322,7 +322,7 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
     }
 
     private void repeat(Supplier<CompletableFuture<Boolean>> check, CompletableFuture<Boolean> result, Executor when) {
-        var unused = TRUE.thenComposeAsync(ready -> check.get(), when).whenComplete((holds, failure) -> {
+        var _ = TRUE.thenComposeAsync(_ -> check.get(), when).whenComplete((holds, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
             } else if (holds) {

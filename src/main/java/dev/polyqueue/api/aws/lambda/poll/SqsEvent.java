@@ -76,7 +76,7 @@ final class SqsEvent {
     static byte[] of(List<byte[]> records) {
         long recordBytes = records.stream().mapToLong(record -> record.length).sum();
         ByteBuffer event = ByteBuffer.allocate(Math.toIntExact(size(records.size(), recordBytes)));
-        event.put(START).put(records.get(0));
+        event.put(START).put(records.getFirst());
         records.stream().skip(1).forEach(record -> event.put((byte) ',').put(record));
         return event.put(END).array();
     }

@@ -78,10 +78,10 @@ record DeclaredTrigger(
             String title = title(queue(id), id.names().getLast());
             functions
                     .findMapping(queue(id), id.names().getLast())
-                    .filter(mapping -> reconciler.mayRemove(id, title))
+                    .filter(_ -> reconciler.mayRemove(id, title))
                     .flatMap(mapping ->
                             reconciler.isPlan() ? Optional.of(mapping) : functions.deleteMapping(mapping.id()))
-                    .ifPresent(mapping -> reconciler.reportRemoved(title, null));
+                    .ifPresent(_ -> reconciler.reportRemoved(title, null));
         }
     }
 

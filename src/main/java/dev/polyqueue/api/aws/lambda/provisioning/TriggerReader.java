@@ -39,7 +39,7 @@ final class TriggerReader {
         Map<String, UnaryOperator<MappingDefinition>> changes =
                 section.readEach(MemberReader.KEYS, AwsException.class, key -> {
                     MappingMembers member = MemberReader.read(section, List.of(key), problems);
-                    MappingDefinition unused = MappingDefinitions.change(initial, member); // checks the rules
+                    MappingDefinition _ = MappingDefinitions.change(initial, member); // checks the rules
                     return definition -> MappingDefinitions.change(definition, member);
                 });
         Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());

@@ -72,7 +72,7 @@ final class LambdaCall extends AwsCall {
     @Override
     protected String route() {
         admit();
-        String unused = PercentEncoding.decode(path, this::noSuchOperation);
+        String _ = PercentEncoding.decode(path, this::noSuchOperation);
         return StringUtils.trimTrailingCharacter(path, '/');
     }
 

@@ -102,7 +102,7 @@ final class Notification {
     private synchronized Payload payload(SubscriptionProtocol protocol, Form form) {
         return payloads.computeIfAbsent(
                 new Format(message.variant(protocol), form),
-                format -> form == Form.RAW
+                _ -> form == Form.RAW
                         ? Payload.raw(message.bytes(protocol), attributes())
                         : envelope(message.text(protocol), form == Form.IN_EVENT));
     }

@@ -56,11 +56,11 @@ public final class SnsMessage {
                     json,
                     name -> name.equals(DEFAULT)
                             || SubscriptionProtocol.named(name).isPresent());
-        } catch (JacksonException malformed) {
+        } catch (JacksonException _) {
             throw SnsError.STRUCTURE_NOT_JSON.exception();
         }
         // a JSON escape can produce a lone surrogate, which UTF-8 cannot encode
-        texts.replaceAll((protocol, text) -> new String(utf8(text), StandardCharsets.UTF_8));
+        texts.replaceAll((_, text) -> new String(utf8(text), StandardCharsets.UTF_8));
         if (!texts.containsKey(DEFAULT)) {
             throw SnsError.STRUCTURE_WITHOUT_DEFAULT.exception();
         }
@@ -97,7 +97,7 @@ public final class SnsMessage {
                 ? known
                 : filterInputs.computeIfAbsent(
                         variant(protocol),
-                        variant -> new FilterInput(
+                        _ -> new FilterInput(
                                 text(protocol),
                                 draft.attributes().user().stream()
                                         .map(each -> new FilterInput.Attribute(

@@ -81,7 +81,7 @@ class SnsPushSender implements PushSender {
 
     /** The effective delivery policies, by topic snapshot (compared by identity) and subscription ID. */
     private final LoadingCache<Topic, Map<Long, DeliveryPolicy>> policies =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(topic -> new ConcurrentHashMap<>());
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(_ -> new ConcurrentHashMap<>());
 
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
@@ -307,7 +307,7 @@ class SnsPushSender implements PushSender {
     }
 
     private DeliveryPolicy policy(Topic topic, Subscription subscription) {
-        return policies.get(topic).computeIfAbsent(subscription.id(), id -> {
+        return policies.get(topic).computeIfAbsent(subscription.id(), _ -> {
             SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
             return DeliveryPolicy.ofSubscription(attributes.deliveryPolicy(), attributes.raw())
                     .under(DeliveryPolicy.ofTopic(TopicAttributes.of(topic).deliveryPolicy()));
@@ -355,7 +355,7 @@ class SnsPushSender implements PushSender {
     private Notification notification(Push push) {
         String base = settings.linkBase(push.publication().draft().origin());
         return notifications.get(
-                push.publication().id(), id -> new Notification(push.topic(), push.publication(), base, signer));
+                push.publication().id(), _ -> new Notification(push.topic(), push.publication(), base, signer));
     }
 
     /** A confirmation is stored as finished JSON, with its {@code Type} and {@code MessageId} as system attributes. */

@@ -37,7 +37,7 @@ public final class Subscribers {
      */
     public static List<List<Subscription>> of(Topic topic, List<SnsMessage> messages, FilterDeadline deadline) {
         List<List<Subscription>> chosen = new ArrayList<>();
-        messages.forEach(message -> chosen.add(new ArrayList<>()));
+        messages.forEach(_ -> chosen.add(new ArrayList<>()));
         for (Subscriber subscriber : CONFIRMED.get(topic)) {
             FilterPolicy filter = subscriber.attributes().filter();
             for (int i = 0; i < messages.size(); i++) {
@@ -66,7 +66,7 @@ public final class Subscribers {
             return filter == null || filter.matches(input, deadline)
                     ? Optional.empty()
                     : Optional.of("its filter policy does not match: " + filter.explainMismatch(input, deadline));
-        } catch (FilterDeadline.ExceededException tooSlow) {
+        } catch (FilterDeadline.ExceededException _) {
             return Optional.empty();
         }
     }

@@ -117,9 +117,9 @@ public class FunctionDelivery {
         usage.noteSubscription(endpoint.function(), topic.key());
         CompletableFuture<InvocationPermit> permit = invoker.awaitPermit(endpoint);
         waiting.put(permit, endpoint.function().account());
-        return permit.whenComplete((granted, withdrawal) -> waiting.remove(permit))
+        return permit.whenComplete((_, _) -> waiting.remove(permit))
                 // A new server may need longer for the key that signs the event than an endpoint has to connect.
-                .thenCombine(keys.prepared(), (granted, prepared) -> granted)
+                .thenCombine(keys.prepared(), (granted, _) -> granted)
                 .thenCompose(granted -> granted.invoke(event))
                 .thenApply(FunctionDelivery::resultOf);
     }

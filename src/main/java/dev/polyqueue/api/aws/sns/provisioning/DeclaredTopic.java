@@ -159,7 +159,7 @@ record DeclaredTopic(
         for (String name : TopicReader.ATTRIBUTES) {
             reset = edits.removed().contains(name) ? TopicDefinitions.without(reset, name) : reset;
         }
-        return TopicDefinitions.change(reset, edits.select(attributes, name -> null), now);
+        return TopicDefinitions.change(reset, edits.select(attributes, _ -> null), now);
     }
 
     private List<Difference> differences(TopicDefinition present, Edits edits, long now) {

@@ -207,7 +207,7 @@ final class SubscriptionReader {
         }
         try {
             QueueNames.check(name, name.endsWith(QueueNames.FIFO_SUFFIX) ? QueueKind.FIFO : QueueKind.STANDARD);
-        } catch (AwsException refused) {
+        } catch (AwsException _) {
             problems.add(section.location(key), key + " must be a queue name, not \"" + name + "\"");
             return null;
         }

@@ -28,7 +28,7 @@ public record SmsMessages(@JsonProperty("sms_messages") Map<String, List<Entry>>
         }
         for (SmsOutbox.Sms sms : messages) {
             byPhoneNumber
-                    .computeIfAbsent(wanted != null ? wanted : sms.phoneNumber(), number -> new ArrayList<>())
+                    .computeIfAbsent(wanted != null ? wanted : sms.phoneNumber(), _ -> new ArrayList<>())
                     .add(Entry.of(sms));
         }
         return new SmsMessages(byPhoneNumber, selection.region());

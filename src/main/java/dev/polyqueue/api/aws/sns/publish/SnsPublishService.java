@@ -73,7 +73,7 @@ public class SnsPublishService {
                         finder.find(arn, parameter, caller),
                         () -> finder.findWhole(arn, parameter, caller),
                         topic -> List.of(MessageRules.check(topic, request, caller)))
-                .thenApply(results -> results.get(0));
+                .thenApply(results -> results.getFirst());
     }
 
     /**
@@ -105,7 +105,7 @@ public class SnsPublishService {
                 message.deduplicationId());
         List<SnsMessage> messages = List.of(MessageRules.check(topic, request, null, origin));
         return publisher
-                .publish(topic, () -> topic, same -> entries(topic, messages))
+                .publish(topic, () -> topic, _ -> entries(topic, messages))
                 .thenApply(List::getFirst)
                 .thenApply(published -> new Accepted(MessageIds.messageId(published.id()), published.duplicate()));
     }

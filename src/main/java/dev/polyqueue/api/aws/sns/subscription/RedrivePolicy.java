@@ -47,7 +47,7 @@ public final class RedrivePolicy {
         String text = attributes.get(REDRIVE_POLICY);
         try {
             return text == null ? MissingNode.getInstance() : Json.readTree(text);
-        } catch (JacksonException invalid) {
+        } catch (JacksonException _) {
             return MissingNode.getInstance(); // SubscriptionRules reports it
         }
     }

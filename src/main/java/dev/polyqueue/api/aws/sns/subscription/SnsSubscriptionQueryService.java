@@ -138,7 +138,7 @@ class SnsSubscriptionQueryService {
     private static long idOf(@Nullable String position) {
         try {
             return position == null ? 0 : Long.parseLong(position);
-        } catch (NumberFormatException forged) {
+        } catch (NumberFormatException _) {
             throw SnsError.invalidParameter("NextToken");
         }
     }

@@ -102,7 +102,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
             attributes = attributes.with(change.getKey(), normalize(change.getKey(), change.getValue()));
         }
         checkProtocol(attributes);
-        var unused = attributes.filter(); // compiling checks the policy against its scope
+        var _ = attributes.filter(); // compiling checks the policy against its scope
         attributes = attributes.with(DELIVERY_POLICY, deliveryPolicy(attributes));
         return Definition.of(attributes.stored(), deadLetterQueue(endpoint, attributes))
                 .withExpiry(definition.expiresAt());
@@ -238,7 +238,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     private static String checkRedriveMembers(String policy) {
         List<String> unknown = RedrivePolicy.unknownMembers(JsonAttribute.parse(REDRIVE_POLICY, policy));
         if (!unknown.isEmpty()) {
-            throw invalid(REDRIVE_POLICY, "invalid JSON. Attribute " + unknown.get(0) + " is unknown.");
+            throw invalid(REDRIVE_POLICY, "invalid JSON. Attribute " + unknown.getFirst() + " is unknown.");
         }
         return policy;
     }

@@ -77,8 +77,7 @@ public final class TopicDefinitions {
     public static TopicDefinition change(TopicDefinition definition, Map<String, String> attributes, long now) {
         Map<String, String> stored = new HashMap<>(definition.attributes());
         boolean fifo = stored.containsKey(TopicAttributes.FIFO_TOPIC);
-        attributes.forEach(
-                (name, value) -> stored.compute(name, (same, old) -> TopicAttribute.check(name, value, fifo)));
+        attributes.forEach((name, value) -> stored.compute(name, (_, _) -> TopicAttribute.check(name, value, fifo)));
         if (stored.containsKey(TopicAttributes.ARCHIVE_POLICY)) {
             stored.putIfAbsent(BEGINNING_ARCHIVE_TIME, Timestamps.format(now));
         } else {
@@ -95,7 +94,7 @@ public final class TopicDefinitions {
     /** Stores a value without a check; null removes it. */
     static TopicDefinition with(TopicDefinition definition, String name, @Nullable String value) {
         Map<String, String> stored = new HashMap<>(definition.attributes());
-        stored.compute(name, (same, old) -> value);
+        stored.compute(name, (_, _) -> value);
         return of(stored, definition.tags());
     }
 

@@ -37,7 +37,7 @@ final class Findings {
                 reason = reason.substring(origin.description().length() + 2);
             }
             errors.add(location(origin), reason.replaceAll("\\s+", " "));
-        } catch (StackOverflowError deep) {
+        } catch (StackOverflowError _) {
             errors.add(Location.of(source), "the file is nested too deeply to be read");
         }
         return null;

@@ -121,7 +121,7 @@ final class QueuesSection {
             warn(source, key, "is ignored, so messages stay in " + source.name() + ": " + whyNotAllowed);
             return null;
         }
-        references.computeIfAbsent(source.name(), first -> new ArrayList<>()).add(name);
+        references.computeIfAbsent(source.name(), _ -> new ArrayList<>()).add(name);
         if (!declared.containsKey(name)) {
             warn(source, key, "refers to " + name + ", which is not declared; creating it with default settings");
             converted.putIfAbsent(name, Value.of(location(source.config().getValue(key)), basics(name, source.kind())));

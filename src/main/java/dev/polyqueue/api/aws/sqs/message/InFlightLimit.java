@@ -63,7 +63,7 @@ class InFlightLimit {
         this.estimates = Caffeine.newBuilder()
                 .executor(Runnable::run)
                 .maximumSize(MAX_ESTIMATES)
-                .build(consumerGroupId -> new InFlightEstimate(limit));
+                .build(_ -> new InFlightEstimate(limit));
     }
 
     /**
@@ -74,7 +74,7 @@ class InFlightLimit {
         InFlightEstimate estimate = estimates.get(receive.consumerGroup().id());
         if (estimate.isDue()) {
             if (estimate.isNearLimit()) {
-                return count(receive, estimate).thenCompose(room -> admitAfterCount(receive, estimate));
+                return count(receive, estimate).thenCompose(_ -> admitAfterCount(receive, estimate));
             }
             countInBackground(receive, estimate);
         }
@@ -103,7 +103,7 @@ class InFlightLimit {
         CompletableFuture<Void> pauseEnd = new CompletableFuture<>();
         Clock clock = clocks.of(receive.queue().account());
         alarms.create(clock, () -> pauseEnd.complete(null)).setNoLaterThan(clock.now() + pause);
-        return pauseEnd.thenCompose(now -> count(receive, estimate))
+        return pauseEnd.thenCompose(_ -> count(receive, estimate))
                 .thenCompose(room -> room > 0 && receive.caller().isConnected()
                         ? withinLimit(limited(receive, receive.limit(), receive.waitMillis() - pause), estimate)
                         : notAdmitted());
@@ -125,7 +125,7 @@ class InFlightLimit {
         }
         return new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, backoff, TimeUnit.MILLISECONDS)
-                .thenCompose(waited -> countNow(receive, estimate));
+                .thenCompose(_ -> countNow(receive, estimate));
     }
 
     private CompletableFuture<Long> countNow(Receive receive, InFlightEstimate estimate) {
@@ -141,7 +141,7 @@ class InFlightLimit {
     private void countInBackground(Receive receive, InFlightEstimate estimate) {
         if (estimate.backoffMillis() <= 0 && estimate.tryStartCounting()) {
             failures.watch(
-                    countNow(receive, estimate).whenComplete((room, failure) -> estimate.stopCounting()),
+                    countNow(receive, estimate).whenComplete((_, _) -> estimate.stopCounting()),
                     "Cannot count the messages in flight");
         }
     }

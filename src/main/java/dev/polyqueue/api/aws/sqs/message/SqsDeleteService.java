@@ -35,7 +35,7 @@ class SqsDeleteService {
         Queue queue = finder.find(request, caller);
         Receipt receipt = receiptCodec.read(queue, request.receiptHandle());
         return execute(queue, List.of(receipt)).thenAccept(settled -> {
-            if (settled.get(0).outcome() == Outcome.STALE) {
+            if (settled.getFirst().outcome() == Outcome.STALE) {
                 throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(request.receiptHandle());
             }
         });
@@ -48,7 +48,7 @@ class SqsDeleteService {
                         caller.entries(),
                         entry -> receiptCodec.read(queue, entry.receiptHandle()),
                         valid -> execute(queue, valid),
-                        (id, receipt, settled) -> {
+                        (id, _, settled) -> {
                             if (settled.outcome() == Outcome.STALE) {
                                 throw SqsError.ENTRY_RECEIPT_HANDLE_EXPIRED.exception();
                             }

@@ -51,7 +51,7 @@ class SqsPeekService {
                 .mapToLong(each -> ReceivedMessage.renderedBytes(each.message()))
                 .sum();
         // Nothing is claimed, but the result counts against the memory budget.
-        caller.ifUndelivered(bytes, unsent -> {});
+        caller.ifUndelivered(bytes, _ -> {});
         return ReceiveMessageResult.of(
                 queue.isFifo() ? found : visibleFirst(found, now), browsed -> shown(queue, browsed, now));
     }

@@ -73,7 +73,7 @@ class SqsReceiveService {
 
     /** A receive that counts stays in flight if it has an attempt ID, so that the client can repeat it. */
     private void release(Receive receive, List<Delivery> deliveries, boolean unsent) {
-        if (receive.attemptId() == null || unsent && !deliveries.get(0).alwaysCounts()) {
+        if (receive.attemptId() == null || unsent && !deliveries.getFirst().alwaysCounts()) {
             // Not SqsReceiptCodec.rule, which would also release a message that someone has claimed since.
             messages.release(receive.queue(), deliveries, ReceiptRule.IN_FLIGHT, unsent);
         }

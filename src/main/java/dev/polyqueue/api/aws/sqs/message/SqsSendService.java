@@ -45,7 +45,7 @@ public class SqsSendService {
         return messages.onCurrentQueue(() -> {
             Queue queue = finder.find(request, caller);
             CheckedMessage message = check(queue, draft, caller.account(), caller.traceHeader());
-            return store(queue, List.of(message)).thenApply(sent -> SendMessageResult.of(message, sent.get(0)));
+            return store(queue, List.of(message)).thenApply(sent -> SendMessageResult.of(message, sent.getFirst()));
         });
     }
 

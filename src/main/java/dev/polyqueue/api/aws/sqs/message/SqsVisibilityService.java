@@ -46,7 +46,7 @@ class SqsVisibilityService {
         Queue queue = finder.find(request, caller);
         VisibilityChange change = prepare(queue, request.receiptHandle(), request.visibilityTimeout());
         return execute(queue, List.of(change))
-                .thenAccept(settled -> checkOutcome(request.receiptHandle(), settled.get(0)));
+                .thenAccept(settled -> checkOutcome(request.receiptHandle(), settled.getFirst()));
     }
 
     CompletableFuture<ChangeMessageVisibilityBatchResult> changeBatch(
@@ -57,7 +57,7 @@ class SqsVisibilityService {
                         caller.entries(),
                         entry -> prepare(queue, entry.receiptHandle(), entry.visibilityTimeout()),
                         changes -> execute(queue, changes),
-                        (id, change, settled) -> {
+                        (id, _, settled) -> {
                             checkOutcomeOfEntry(settled);
                             return new ChangeMessageVisibilityBatchResultEntry(id);
                         })

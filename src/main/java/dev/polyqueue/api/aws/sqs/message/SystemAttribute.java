@@ -18,12 +18,11 @@ enum SystemAttribute {
             "SenderId",
             (queue, seen) -> Objects.requireNonNullElse(
                     stored(seen, MessageDraft.SENDER_ID), queue.key().account())),
-    SENT_TIMESTAMP(
-            "SentTimestamp", (queue, seen) -> Long.toString(seen.message().sentAt())),
-    APPROXIMATE_RECEIVE_COUNT("ApproximateReceiveCount", (queue, seen) -> Integer.toString(seen.receiveCount())),
+    SENT_TIMESTAMP("SentTimestamp", (_, seen) -> Long.toString(seen.message().sentAt())),
+    APPROXIMATE_RECEIVE_COUNT("ApproximateReceiveCount", (_, seen) -> Integer.toString(seen.receiveCount())),
     APPROXIMATE_FIRST_RECEIVE_TIMESTAMP(
-            "ApproximateFirstReceiveTimestamp", (queue, seen) -> Long.toString(seen.firstReceivedAt())),
-    MESSAGE_GROUP_ID("MessageGroupId", (queue, seen) -> {
+            "ApproximateFirstReceiveTimestamp", (_, seen) -> Long.toString(seen.firstReceivedAt())),
+    MESSAGE_GROUP_ID("MessageGroupId", (_, seen) -> {
         String group = seen.message().messageGroup();
         return group != null ? group : stored(seen, MessageDraft.MESSAGE_GROUP_ID);
     }),
@@ -40,7 +39,7 @@ enum SystemAttribute {
             "SequenceNumber",
             (queue, seen) ->
                     queue.isFifo() ? MessageIds.sequenceNumber(seen.message().sequence()) : null),
-    AWS_TRACE_HEADER(MessageAttribute.TRACE_HEADER, (queue, seen) -> stored(seen, MessageAttribute.TRACE_HEADER)),
+    AWS_TRACE_HEADER(MessageAttribute.TRACE_HEADER, (_, seen) -> stored(seen, MessageAttribute.TRACE_HEADER)),
     DEAD_LETTER_QUEUE_SOURCE_ARN("DeadLetterQueueSourceArn", (queue, seen) -> {
         String source = seen.message().deadLetterSource();
         return source == null ? null : QueueArn.of(queue.key().sibling(source)).toString();

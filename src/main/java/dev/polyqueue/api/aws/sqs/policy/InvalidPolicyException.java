@@ -18,7 +18,7 @@ public final class InvalidPolicyException extends AwsException {
     InvalidPolicyException(AwsException error, PolicyElement element, String rule) {
         super(error);
         for (PolicyElement step = element; step.parent() != null; step = step.parent()) {
-            path.add(0, step.name());
+            path.addFirst(step.name());
         }
         this.rule = rule;
     }

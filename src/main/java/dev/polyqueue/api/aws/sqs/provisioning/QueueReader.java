@@ -139,7 +139,7 @@ final class QueueReader {
         } else {
             try {
                 QueueNames.check(name, kind);
-            } catch (AwsException refused) {
+            } catch (AwsException _) {
                 mistake =
                         "the name \"" + name + "\" must consist of at most 80 letters, digits, hyphens and underscores";
             }

@@ -83,7 +83,7 @@ class SqsQueueEditor implements QueueEditor {
 
     private DeclaredQueue checkReferences(DeclaredQueue queue, Problems problems) {
         if (problems.count() == 0) { // an invalid account or region must not reach the database
-            new References(Map.of(queue.key(), queue)).check(queues::find, (location, missing) -> false, problems);
+            new References(Map.of(queue.key(), queue)).check(queues::find, (_, _) -> false, problems);
         }
         return queue;
     }

@@ -111,11 +111,11 @@ public final class SqsSection implements ApiSection {
         @Override
         public void check(FileCheck check) {
             Map<QueueKey, DeclaredQueue> edited = new LinkedHashMap<>(references.queues());
-            edited.replaceAll((key, queue) -> withDefaults(queue, check));
+            edited.replaceAll((_, queue) -> withDefaults(queue, check));
             new References(edited).check(check::queue, check::assumes, check.problems());
             for (DeclaredQueue queue : queues) {
                 check.queue(queue.key())
-                        .filter(present -> !external.contains(queue.key()))
+                        .filter(_ -> !external.contains(queue.key()))
                         .ifPresent(present -> check.problems()
                                 .check(
                                         queue.location(),
@@ -136,7 +136,7 @@ public final class SqsSection implements ApiSection {
                         new HashMap<>(withDefaults(queue, check).attributes());
                 declared.keySet().retainAll(List.of(QueueAttribute.VISIBILITY_TIMEOUT));
                 return check.queue(key)
-                        .filter(present -> declared.isEmpty() || external.contains(key))
+                        .filter(_ -> declared.isEmpty() || external.contains(key))
                         .map(Queue::definition)
                         .orElseGet(() -> QueueAttributes.newQueue(queue.kind(), declared, Map.of()))
                         .settings()

@@ -60,7 +60,7 @@ public enum Forwarding {
         }
         Map<String, String> attributes = new HashMap<>(definition.attributes());
         names.forEach((forwarding, name) -> attributes.put(forwarding.key, name));
-        names.forEach((forwarding, name) -> attributes.remove(forwarding.key, ""));
+        names.forEach((forwarding, _) -> attributes.remove(forwarding.key, ""));
         return definition.withAttributes(attributes);
     }
 }

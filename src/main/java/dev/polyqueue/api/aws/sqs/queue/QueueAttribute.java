@@ -235,7 +235,7 @@ public enum QueueAttribute {
                                     && Integer.toString(number).equals(value)
                             ? value
                             : null;
-                } catch (NumberFormatException notANumber) {
+                } catch (NumberFormatException _) {
                     return null;
                 }
             });

@@ -73,7 +73,7 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
     private static String decoded(String url) {
         try {
             return StringUtils.uriDecode(url, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return url;
         }
     }

@@ -43,7 +43,7 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
             if (number >= 1 && number <= MAX_RECEIVES) {
                 return new RedrivePolicy(target, number);
             }
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException _) {
             // rejected below
         }
         throw SqsError.REDRIVE_POLICY.exception(
@@ -65,7 +65,7 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
             if (Json.read(text) instanceof Map<?, ?> members) {
                 return members;
             }
-        } catch (JacksonException notJson) {
+        } catch (JacksonException _) {
             // rejected below
         }
         throw notAnObject.exception();

@@ -248,7 +248,7 @@ public class SqsQueueService implements ServerState {
         String endpoint = caller.endpoint();
         return new UrlPage(
                 shown.stream().map(name -> url(keyOf.apply(name), endpoint)).toList(),
-                continues ? Page.token(scope, shown.get(shown.size() - 1)) : null);
+                continues ? Page.token(scope, shown.getLast()) : null);
     }
 
     GetQueueAttributesResult getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {

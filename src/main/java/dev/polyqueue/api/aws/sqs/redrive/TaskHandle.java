@@ -29,7 +29,7 @@ record TaskHandle(String taskId, String sourceArn) {
                     && QueueNames.isVisibleAscii(taskId)) {
                 return new TaskHandle(taskId, sourceArn);
             }
-        } catch (IllegalArgumentException | JacksonException notAHandle) {
+        } catch (IllegalArgumentException | JacksonException _) {
             // rejected below
         }
         throw SqsError.TASK_HANDLE.exception();

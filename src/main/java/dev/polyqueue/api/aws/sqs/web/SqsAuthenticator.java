@@ -93,7 +93,7 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
                     ? new QueueKey(Provider.AWS, caller.account(), caller.region(), named.queueName())
                     : queues.keyOf(named, caller);
             return QueueArn.of(queue).toString();
-        } catch (AwsException namesNoQueue) {
+        } catch (AwsException _) {
             return "*";
         }
     }

@@ -70,7 +70,7 @@ class ManagementAuthenticator implements ApiAuthenticator<ManagementCall> {
     private static Instant parse(String time) {
         try {
             return Instant.parse(time);
-        } catch (DateTimeParseException notATime) {
+        } catch (DateTimeParseException _) {
             throw ManagementErrors.invalidTime();
         }
     }

@@ -119,12 +119,12 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
             Matcher item = ITEM.matcher(key.substring(name.length() + 1));
             if (item.matches() && !value.isEmpty() && areObjects == (item.group(2) != null)) {
                 byPosition
-                        .computeIfAbsent(Integer.valueOf(item.group(1)), position -> new ArrayList<>())
+                        .computeIfAbsent(Integer.valueOf(item.group(1)), _ -> new ArrayList<>())
                         .add(text(areObjects ? item.group(2) : name, value));
             }
         });
         return byPosition.values().stream()
-                .map(parts -> areObjects ? new XmlElement(name, "", parts) : parts.get(0))
+                .map(parts -> areObjects ? new XmlElement(name, "", parts) : parts.getFirst())
                 .toList();
     }
 
@@ -140,7 +140,7 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
                 });
                 return new XmlElement(name, "", members);
             }
-        } catch (JacksonException notJson) {
+        } catch (JacksonException _) {
             // refused below
         }
         throw MnsErrors.invalidArgument(name + " must be a JSON object");

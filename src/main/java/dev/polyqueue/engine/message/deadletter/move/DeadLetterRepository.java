@@ -199,7 +199,7 @@ class DeadLetterRepository {
                 .param("retention", longs(routes, DeadLetterRepository::retention))
                 .param("now", longs(routes, route -> times.of(route.source().account())))
                 .param("lookAhead", lookAheadMillis)
-                .query((row, n) -> new NextDue(routes.get(row.getInt("position") - 1), row.getLong("due_at")))
+                .query((row, _) -> new NextDue(routes.get(row.getInt("position") - 1), row.getLong("due_at")))
                 .list();
     }
 
@@ -215,7 +215,7 @@ class DeadLetterRepository {
         return dueOn(route, LOCK_DUE, now)
                 .param("maxBytes", maxBytes)
                 .param("limit", limit)
-                .query((row, n) -> ExhaustedMessage.standard(
+                .query((row, _) -> ExhaustedMessage.standard(
                         row.getLong("id"), row.getInt("bucket"), row.getLong("visible_at"), row.getLong("bytes")))
                 .list();
     }
@@ -223,7 +223,7 @@ class DeadLetterRepository {
     private List<ExhaustedMessage> lockDueInGroups(DeadLetterRoute route, long now, int limit, long maxBytes) {
         List<LockedGroup> groups = dueOn(route, LOCK_DUE_GROUPS, now)
                 .param("limit", limit)
-                .query((row, n) -> new LockedGroup(
+                .query((row, _) -> new LockedGroup(
                         row.getString("message_group"), row.getLong("first_sequence"), row.getLong("last_received")))
                 .list();
         return groups.isEmpty()
@@ -234,7 +234,7 @@ class DeadLetterRepository {
                         .param("firstSequence", longs(groups, LockedGroup::firstSequence))
                         .param("lastSequence", longs(groups, LockedGroup::lastSequence))
                         .param("limit", limit)
-                        .query((row, n) -> ExhaustedMessage.fifo(
+                        .query((row, _) -> ExhaustedMessage.fifo(
                                 row.getLong("id"),
                                 row.getString("message_group"),
                                 row.getLong("sequence"),

@@ -214,7 +214,7 @@ public class DueDeadLetterService implements MessageObserver {
                             () -> router.timedTouching(
                                     queues.find(queue).stream().toList()),
                             clocks.times())
-                    .whenComplete((moved, failure) -> busy.remove(queue));
+                    .whenComplete((_, _) -> busy.remove(queue));
             failures.watch(done, "Cannot move the dead letters of the queue {}", queue.name());
         } else {
             setAlarm(queue, 0);

@@ -42,7 +42,7 @@ public class UnconfirmedReceiveTracker {
         long now = realClock.now();
         return exhausted.stream()
                 .filter(RowVersion::unconfirmed)
-                .map(row -> waitEnds.get(row.changeId(), claim -> now + PATIENCE.toMillis()))
+                .map(row -> waitEnds.get(row.changeId(), _ -> now + PATIENCE.toMillis()))
                 .max(Long::compare)
                 .filter(end -> now < end)
                 .isPresent();

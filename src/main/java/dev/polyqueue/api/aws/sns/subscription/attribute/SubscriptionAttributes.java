@@ -104,7 +104,7 @@ public record SubscriptionAttributes(Map<String, String> stored) {
     /** A copy with one attribute set, without validation; null removes the attribute. */
     public SubscriptionAttributes with(String name, @Nullable String value) {
         Map<String, String> changed = new HashMap<>(stored);
-        changed.compute(name, (key, old) -> value);
+        changed.compute(name, (_, _) -> value);
         return of(changed);
     }
 
