@@ -41,7 +41,7 @@ class SelectedMessageRepository {
 
     private static final String DELETE = MessageSql.expand("""
             WITH gone AS (DELETE FROM delivery WHERE ${lockedAtPositions} RETURNING *)
-            SELECT id FROM gone
+            ${finalSelect} id FROM gone
             """);
 
     private static final String ARCHIVE = ArchiveSql.standard(DELETE);
@@ -96,7 +96,7 @@ class SelectedMessageRepository {
                     AS seen(queue_id, consumer_group_id, message_group, sequence)
               WHERE ${fifoMessageIsAt(seen)}
               RETURNING message.*)
-            SELECT id FROM gone
+            ${finalSelect} id FROM gone
             """);
 
     private static final String FIFO_ARCHIVE = ArchiveSql.fifo(FIFO_DELETE);

@@ -79,7 +79,7 @@ class DueMessageRepository {
                   LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 LIMIT :limit))
               RETURNING *)
-            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            ${finalSelect} queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """, KEPT);
 
     private static final String ARCHIVE_EXPIRED = ArchiveSql.standardInShard(REMOVE_EXPIRED);
@@ -121,7 +121,7 @@ class DueMessageRepository {
                   ORDER BY sequence LIMIT :limit FOR UPDATE) AS expired
                 LIMIT :limit))
               RETURNING *)
-            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            ${finalSelect} queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
 
     private static final String ARCHIVE_EXPIRED_FIFO = ArchiveSql.fifo(REMOVE_EXPIRED_FIFO);

@@ -2,18 +2,17 @@ package dev.polyqueue.engine.message.archive;
 
 import dev.polyqueue.engine.message.store.MessageSql;
 import java.util.Map;
+import org.springframework.util.Assert;
 
 /**
  * Turns a statement that deletes messages into one that also archives them. The original must delete them in a
- * {@code WITH} query named {@code gone}, which returns whole rows, and end with a {@code SELECT} that is not indented.
+ * {@code WITH} query named {@code gone}, which returns whole rows, and begin its result with <code>${finalSelect}</code>.
  * {@link Archiving} chooses between the two, so queues without an archive pay nothing.
  */
 public final class ArchiveSql {
 
     /** Roughly what PostgreSQL stores for an archived message besides its content, including the index entry. */
     private static final int ROW_BYTES = 200;
-
-    private static final String RESULT = "\nSELECT ";
 
     /**
      * An expired message has finished when its removal was due, however late that runs, but not before the queue got
@@ -72,8 +71,7 @@ public final class ArchiveSql {
 
     /** Makes the original statement also report whose messages it has deleted. */
     static String counting(String deletion) {
-        int columns = deletion.lastIndexOf(RESULT) + RESULT.length();
-        return deletion.substring(0, columns) + GONE_BY_GROUP + deletion.substring(columns);
+        return replaceFinalSelect(deletion, "SELECT " + GONE_BY_GROUP);
     }
 
     /** For a statement on {@code delivery} that serves a {@code QueuePartition}. */
@@ -99,9 +97,13 @@ public final class ArchiveSql {
     }
 
     private static String withArchive(String deletion, String order, String content) {
-        int result = deletion.lastIndexOf(RESULT);
-        return deletion.substring(0, result)
-                + MessageSql.expand(ARCHIVE_GONE, Map.of("order", order, "content", content, "rowBytes", ROW_BYTES))
-                + deletion.substring(result);
+        String archive =
+                MessageSql.expand(ARCHIVE_GONE, Map.of("order", order, "content", content, "rowBytes", ROW_BYTES));
+        return replaceFinalSelect(deletion, archive + " SELECT");
+    }
+
+    private static String replaceFinalSelect(String deletion, String replacement) {
+        Assert.isTrue(deletion.contains(MessageSql.FINAL_SELECT), "A deletion needs ${finalSelect}");
+        return deletion.replace(MessageSql.FINAL_SELECT, replacement);
     }
 }

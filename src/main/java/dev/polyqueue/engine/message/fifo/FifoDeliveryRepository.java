@@ -155,7 +155,8 @@ public class FifoDeliveryRepository {
                 AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
                 AND key.visible_at IN (${anyTime}, message.visible_at)
               RETURNING message.*, key.visible_at AS receipt_time)
-            SELECT queue_id, consumer_group_id, message_group, sequence, receive_count, receipt_time AS visible_at
+            ${finalSelect} queue_id, consumer_group_id, message_group, sequence, receive_count,
+                           receipt_time AS visible_at
             FROM gone
             """, Map.of("anyTime", ANY_TIME));
 
@@ -186,7 +187,8 @@ public class FifoDeliveryRepository {
             WHERE ${fifoMessageIsAt(key)}
             """);
 
-    private static final String EXPIRE = "WITH gone AS (" + DELETE + "RETURNING message.*)\nSELECT id FROM gone";
+    private static final String EXPIRE =
+            MessageSql.expand("WITH gone AS (" + DELETE + "RETURNING message.*) ${finalSelect} id FROM gone");
 
     private static final String ARCHIVE_EXPIRED = ArchiveSql.fifo(EXPIRE);
 

@@ -65,7 +65,7 @@ class MessageMaintenanceRepository {
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 LIMIT :limit))
               RETURNING *)
-            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            ${finalSelect} queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
 
     private static final String ARCHIVE_EXPIRED = ArchiveSql.standardInShard(EXPIRED);
@@ -119,7 +119,7 @@ class MessageMaintenanceRepository {
                   ORDER BY sequence LIMIT :limit))
                 AND sent_at <= :expiredUntil AND NOT ${isDeadLetter(kept)}
               RETURNING *)
-            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            ${finalSelect} queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
 
     private static final String ARCHIVE_EXPIRED_FIFO = ArchiveSql.fifo(EXPIRED_FIFO);

@@ -193,7 +193,7 @@ public class DeliveryRepository {
               DELETE FROM moved_delivery USING gone
               WHERE ${inPartition(moved_delivery.queue_id)} AND moved_delivery.queue_id = gone.queue_id
                 AND moved_delivery.consumer_group_id = gone.consumer_group_id AND moved_delivery.id = gone.id)
-            SELECT queue_id, consumer_group_id, id FROM gone
+            ${finalSelect} queue_id, consumer_group_id, id FROM gone
             """);
 
     private static final String ARCHIVE = ArchiveSql.standard(DELETE);

@@ -18,6 +18,11 @@ import java.util.Map;
 public final class MessageSql {
 
     /**
+     * <code>${finalSelect}</code>: begins the result of a deletion. {@code ArchiveSql} adds to the statement there.
+     */
+    public static final String FINAL_SELECT = "/* final */ SELECT";
+
+    /**
      * Marks an empty message group in {@code fifo_message_group.ready_at}. That column normally holds the time when the
      * group's first message becomes visible. For an empty group, it holds this marker plus the time when the group
      * became empty.
@@ -187,6 +192,7 @@ public final class MessageSql {
             entry("isEmpty", "%s >= " + EMPTY_GROUP_MARKER),
             entry("emptySince", EMPTY_GROUP_MARKER + " + %s"),
             entry("lastReceived", LAST_RECEIVED),
+            entry("finalSelect", FINAL_SELECT),
             entry("bytesOf", BYTES_OF),
             entry("deliveryIsAt", DELIVERY_IS_AT),
             entry("locatedDeliveries", LOCATED_DELIVERIES),
