@@ -166,7 +166,7 @@ public class AuditLog {
                 task.origin(),
                 task.action().toLowerCase(Locale.ROOT),
                 task.selected(),
-                task.changed(),
+                task.done(),
                 task.status().toLowerCase(Locale.ROOT),
                 task.id());
     }

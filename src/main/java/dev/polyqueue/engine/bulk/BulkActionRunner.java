@@ -69,35 +69,35 @@ class BulkActionRunner {
      *
      * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
      */
-    BulkStep apply(Selection selection, List<MessagePosition> messages, long now, StepContext context) {
-        Queue queue = selection.queue();
-        boolean inDeadLetterGroup = selection.consumerGroup().isDeadLetterGroup();
+    BulkStep apply(BulkOperation operation, List<MessagePosition> messages, long now, StepContext context) {
+        Queue queue = operation.queue();
+        boolean inDeadLetterGroup = operation.consumerGroup().isDeadLetterGroup();
         DestinationResolver destinations =
                 context.destinations(queue, inDeadLetterGroup ? queue.key().name() : null);
-        BulkStep step = switch (selection.action()) {
+        BulkStep step = switch (operation.action()) {
             case SELECT -> throw new IllegalArgumentException("A selection has no action");
-            case DELETE -> delete(selection, messages, now);
+            case DELETE -> delete(operation, messages, now);
             case DELETE_ARCHIVED ->
                 step(
                         messages,
                         messages,
                         archives.delete(
                                 queue,
-                                selection.consumerGroup(),
+                                operation.consumerGroup(),
                                 messages.stream()
                                         .map(MessagePosition::archiveKey)
                                         .toList()));
-            case REPLAY -> replayer.replay(selection, messages);
-            case RELEASE -> release(selection, messages, now);
+            case REPLAY -> replayer.replay(operation, messages);
+            case RELEASE -> release(operation, messages, now);
             case REDRIVE ->
                 inDeadLetterGroup && !queue.isFifo()
-                        ? returnToConsumerGroup(selection, messages, now)
-                        : redrive(selection, messages, locker.lock(selection, messages, now), destinations, now);
+                        ? returnToConsumerGroup(operation, messages, now)
+                        : redrive(operation, messages, locker.lock(operation, messages, now), destinations, now);
         };
         if (!step.done().isEmpty()) {
-            commitOrder.afterCommit(() -> report(selection, step, now));
-            context.wakeAfterCommit(queue, selection.consumerGroup(), now);
-            Optional.ofNullable(selection.consumerGroup().deadLettersOf())
+            commitOrder.afterCommit(() -> report(operation, step, now));
+            context.wakeAfterCommit(queue, operation.consumerGroup(), now);
+            Optional.ofNullable(operation.consumerGroup().deadLettersOf())
                     .flatMap(queue::consumerGroup)
                     .ifPresent(origin -> context.wakeAfterCommit(queue, origin, now));
             destinations.found().forEach(target -> context.wakeAfterCommit(target, target.primary(), now));
@@ -105,24 +105,24 @@ class BulkActionRunner {
         return step;
     }
 
-    private BulkStep delete(Selection selection, List<MessagePosition> messages, long now) {
+    private BulkStep delete(BulkOperation operation, List<MessagePosition> messages, long now) {
         Archiving archiving =
-                policy.archiving(ArchiveOutcome.REMOVED, selection.queue(), selection.consumerGroup(), now);
+                policy.archiving(ArchiveOutcome.REMOVED, operation.queue(), operation.consumerGroup(), now);
         List<MessagePosition> some = messages.subList(0, archiving.maxMessages(messages.size()));
-        List<MessagePosition> locked = inOrder(some, locker.lock(selection, some, now));
+        List<MessagePosition> locked = inOrder(some, locker.lock(operation, some, now));
         return step(
                 some,
                 locked,
-                selected.delete(selection.queue(), selection.consumerGroup().id(), locked, archiving, now));
+                selected.delete(operation.queue(), operation.consumerGroup().id(), locked, archiving, now));
     }
 
-    private BulkStep release(Selection selection, List<MessagePosition> messages, long now) {
+    private BulkStep release(BulkOperation operation, List<MessagePosition> messages, long now) {
         List<MessagePosition> locked =
-                List.copyOf(locker.lock(selection, messages, now).values());
+                List.copyOf(locker.lock(operation, messages, now).values());
         return step(
                 messages,
                 locked,
-                selected.release(selection.queue(), selection.consumerGroup().id(), locked, now));
+                selected.release(operation.queue(), operation.consumerGroup().id(), locked, now));
     }
 
     /** The current positions of those messages that are locked. */
@@ -150,21 +150,21 @@ class BulkActionRunner {
     }
 
     /** A redrive leaves a message in flight to its consumer, unless it is named. */
-    private static long visibleBy(Selection selection, long now) {
-        return selection.evenIfReceived() ? Long.MAX_VALUE : now;
+    private static long visibleBy(BulkOperation operation, long now) {
+        return operation.evenIfReceived() ? Long.MAX_VALUE : now;
     }
 
     /** Returns messages from a standard queue's dead-letter group to the consumer group that they came from. */
-    private BulkStep returnToConsumerGroup(Selection selection, List<MessagePosition> messages, long now) {
-        Queue queue = selection.queue();
+    private BulkStep returnToConsumerGroup(BulkOperation operation, List<MessagePosition> messages, long now) {
+        Queue queue = operation.queue();
         Optional<ConsumerGroup> target =
-                queue.consumerGroup(String.valueOf(selection.consumerGroup().deadLettersOf()));
+                queue.consumerGroup(String.valueOf(operation.consumerGroup().deadLettersOf()));
         if (target.isEmpty()) {
             return new BulkStep(List.of(), List.of(), new BulkResult(0, 0, messages.size()));
         }
-        List<MessagePosition> locked = inOrder(messages, locker.lock(selection, messages, now));
+        List<MessagePosition> locked = inOrder(messages, locker.lock(operation, messages, now));
         List<Moved> moved = selected.returnToConsumerGroup(
-                queue, selection.consumerGroup().id(), target.get(), locked, visibleBy(selection, now), now);
+                queue, operation.consumerGroup().id(), target.get(), locked, visibleBy(operation, now), now);
         replays.recordRedriven(moved, now);
         BulkStep step = step(messages, locked, moved.stream().map(Moved::id).collect(Collectors.toSet()));
         return new BulkStep(step.done(), moved, step.result());
@@ -172,18 +172,18 @@ class BulkActionRunner {
 
     /** Processes only the first messages if all of them would be too large for one step. */
     private BulkStep redrive(
-            Selection selection,
+            BulkOperation operation,
             List<MessagePosition> messages,
             Map<Long, MessagePosition> locked,
             DestinationResolver destinations,
             long now) {
-        Queue queue = selection.queue();
-        ConsumerGroup from = selection.consumerGroup();
+        Queue queue = operation.queue();
+        ConsumerGroup from = operation.consumerGroup();
         List<MessagePosition> current = inOrder(messages, locked);
         List<MoveCandidate> movable = new ArrayList<>();
         int withoutSource = 0;
         long bytes = 0;
-        for (MoveCandidate message : transfer.findMovable(queue, from, current, visibleBy(selection, now))) {
+        for (MoveCandidate message : transfer.findMovable(queue, from, current, visibleBy(operation, now))) {
             if (destinations.find(message.source()).isEmpty()) {
                 withoutSource++;
             } else if (!transfer.isTooLarge(message)) {
@@ -192,7 +192,7 @@ class BulkActionRunner {
             }
         }
         if (bytes > transfer.maxStepBytes() && messages.size() > 1) {
-            return redrive(selection, messages.subList(0, messages.size() / 2), locked, destinations, now);
+            return redrive(operation, messages.subList(0, messages.size() / 2), locked, destinations, now);
         }
         movable.sort(Comparator.comparingLong(message -> message.key().id()));
         List<Moved> moved = transfer.move(queue, from, movable, destinations, now);
@@ -203,12 +203,12 @@ class BulkActionRunner {
                 new BulkResult(moved.size(), messages.size() - moved.size() - withoutSource, withoutSource));
     }
 
-    private void report(Selection selection, BulkStep step, long now) {
-        Queue queue = selection.queue();
+    private void report(BulkOperation operation, BulkStep step, long now) {
+        Queue queue = operation.queue();
         List<Receipt> receipts = step.done().stream()
                 .map(message -> new Receipt(
                         queue.id(),
-                        selection.consumerGroup().id(),
+                        operation.consumerGroup().id(),
                         message.bucket(),
                         message.visibleAt(),
                         queue.isFifo() ? message.sequence() : message.id(),
@@ -219,7 +219,7 @@ class BulkActionRunner {
                 .toList();
         List<Settled> results =
                 step.done().stream().map(message -> Settled.done(message.id())).toList();
-        switch (selection.action()) {
+        switch (operation.action()) {
             case DELETE -> observer.deleted(queue, receipts, results);
             case RELEASE ->
                 observer.visibilityChanged(

@@ -50,7 +50,10 @@ class BulkTaskEntity implements Task {
     private Instant progressedAt;
     private long selected;
     private long done;
-    private long changed;
+
+    @Column(name = "changed")
+    private long skipped;
+
     private long withoutSource;
     private String origin;
     private String failure;
@@ -63,14 +66,14 @@ class BulkTaskEntity implements Task {
     protected BulkTaskEntity() {}
 
     /** A task whose messages are selected next. */
-    BulkTaskEntity(Selection selection, Integer perSecond, String origin, Map<String, String> filter, Instant now) {
+    BulkTaskEntity(BulkOperation operation, Integer perSecond, String origin, Map<String, String> filter, Instant now) {
         this.filter = filter;
         this.origin = origin;
         this.id = UUID.randomUUID().toString();
-        this.queueId = selection.queue().id();
-        this.queueKey = selection.queue().key();
-        this.consumerGroup = selection.consumerGroup().name();
-        this.action = selection.action();
+        this.queueId = operation.queue().id();
+        this.queueKey = operation.queue().key();
+        this.consumerGroup = operation.consumerGroup().name();
+        this.action = operation.action();
         this.perSecond = perSecond;
         this.status = Status.SELECTING;
         this.createdAt = now;
@@ -78,18 +81,18 @@ class BulkTaskEntity implements Task {
     }
 
     /** Adds to the number of selected messages, and returns how many of the previous ones were not skipped. */
-    long select(int messages, int skipped, Instant now) {
-        long before = selected - changed;
+    long select(int messages, int spared, Instant now) {
+        long before = selected - skipped;
         progressedAt = now;
-        selected += messages + skipped;
-        changed += skipped;
+        selected += messages + spared;
+        skipped += spared;
         return before;
     }
 
     /** Corrects the counts of a finished selection. */
     void recount(long messages, long skipped) {
         selected = messages;
-        changed = skipped;
+        this.skipped = skipped;
     }
 
     void enter(Status next, Instant now) {
@@ -111,9 +114,9 @@ class BulkTaskEntity implements Task {
     /** Adds the result of a step. Ends the task after the last message. */
     void advance(BulkResult step, Instant now) {
         done += step.done();
-        changed += step.changed();
+        skipped += step.skipped();
         withoutSource += step.withoutSource();
-        enter(done + changed + withoutSource >= selected ? Status.COMPLETED : status, now);
+        enter(done + skipped + withoutSource >= selected ? Status.COMPLETED : status, now);
     }
 
     @Override
@@ -127,7 +130,7 @@ class BulkTaskEntity implements Task {
     }
 
     @Override
-    public long changedMessages() {
+    public long doneMessages() {
         return done;
     }
 
@@ -151,7 +154,7 @@ class BulkTaskEntity implements Task {
                 createdAt.toEpochMilli(),
                 progressedAt.toEpochMilli(),
                 selected,
-                new BulkResult(done, changed, withoutSource),
+                new BulkResult(done, skipped, withoutSource),
                 filter,
                 failure);
     }

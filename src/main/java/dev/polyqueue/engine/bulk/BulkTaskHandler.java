@@ -55,8 +55,8 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
     @Override
     public boolean step(BulkTaskEntity entity, long allowance, long now, StepContext context) {
         BulkTask task = entity.toBulkTask();
-        Selection selection = Selection.of(task, queues).orElse(null);
-        if (selection == null) {
+        BulkOperation operation = BulkOperation.of(task, queues).orElse(null);
+        if (operation == null) {
             entity.enter(Status.FAILED, serviceTime());
             return false;
         }
@@ -66,7 +66,7 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
         int limit = (int) Math.min(MAX_PER_STEP, allowance);
         long remaining = task.selected() - task.result().total();
         List<MessagePosition> next = selected.next(task.id(), remaining, limit);
-        BulkResult result = actionRunner.apply(selection, next, now, context).result();
+        BulkResult result = actionRunner.apply(operation, next, now, context).result();
         entity.advance(result, serviceTime());
         return result.total() > 0;
     }

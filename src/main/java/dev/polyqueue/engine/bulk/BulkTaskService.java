@@ -89,9 +89,9 @@ public class BulkTaskService {
         int tries = 0;
         while (result.total() < messages.size()) {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
-            Selection selection = new Selection(current, consumerGroup, action, requestedAt, evenIfReceived);
+            BulkOperation operation = new BulkOperation(current, consumerGroup, action, requestedAt, evenIfReceived);
             Optional<BulkStep> step = runner.tryStep(
-                    context -> actionRunner.apply(selection, next, clocks.now(queue.account()), context));
+                    context -> actionRunner.apply(operation, next, clocks.now(queue.account()), context));
             if (step.isPresent()) {
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {
@@ -144,11 +144,11 @@ public class BulkTaskService {
             @Nullable Integer perSecond,
             String origin,
             Map<String, String> filter) {
-        Selection selection =
-                new Selection(queue, consumerGroup, action, clocks.service().now(), false);
+        BulkOperation operation =
+                new BulkOperation(queue, consumerGroup, action, clocks.service().now(), false);
         try {
             return repository
-                    .saveAndFlush(new BulkTaskEntity(selection, perSecond, origin, filter, now()))
+                    .saveAndFlush(new BulkTaskEntity(operation, perSecond, origin, filter, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException _) {
             throw new QueueNotFoundException();
@@ -158,7 +158,7 @@ public class BulkTaskService {
     /**
      * Adds messages to a task; false if it was cancelled.
      *
-     * @param skipped the number of further messages, which count as selected and as changed already
+     * @param skipped the number of further messages, which count as selected and as skipped
      */
     @Transactional
     public boolean select(BulkTask task, List<MessagePosition> messages, int skipped) {
@@ -179,8 +179,8 @@ public class BulkTaskService {
 
     /** The replay itself checks again. This check only makes the count right, which the user sees first. */
     private List<MessagePosition> markWaiting(BulkTask task, List<MessagePosition> messages) {
-        Set<Long> waiting = Selection.of(task, queues)
-                .map(selection -> replays.alreadyReplayed(selection, messages))
+        Set<Long> waiting = BulkOperation.of(task, queues)
+                .map(operation -> replays.alreadyReplayed(operation, messages))
                 .orElse(Set.of());
         return messages.stream()
                 .map(message -> waiting.contains(message.originId())

@@ -89,36 +89,36 @@ class CurrentMessageRepository {
     }
 
     /** Locks the standard messages that are at exactly these positions, except those that others have locked. */
-    List<Current> lock(Selection selection, Collection<MessagePosition> messages) {
-        return query(LOCK, selection, messages);
+    List<Current> lock(BulkOperation operation, Collection<MessagePosition> messages) {
+        return query(LOCK, operation, messages);
     }
 
     /** Finds standard messages after any move but their first receive, which leaves no trace. */
-    List<Current> follow(Selection selection, Collection<MessagePosition> messages) {
-        return query(FOLLOW, selection, messages);
+    List<Current> follow(BulkOperation operation, Collection<MessagePosition> messages) {
+        return query(FOLLOW, operation, messages);
     }
 
     /** Finds standard messages wherever they are. This reads the index of the whole consumer group. */
-    List<Current> search(Selection selection, Collection<MessagePosition> messages) {
-        return query(SEARCH, selection, messages);
+    List<Current> search(BulkOperation operation, Collection<MessagePosition> messages) {
+        return query(SEARCH, operation, messages);
     }
 
-    List<Current> findFifo(Selection selection, Collection<MessagePosition> messages) {
-        return query(FIND_FIFO, selection, messages);
+    List<Current> findFifo(BulkOperation operation, Collection<MessagePosition> messages) {
+        return query(FIND_FIFO, operation, messages);
     }
 
     /** Finds all received messages in the message groups of the given ones. */
-    List<Current> findReceivedInGroups(Selection selection, Collection<MessagePosition> messages) {
-        return query(HEADS, selection, messages);
+    List<Current> findReceivedInGroups(BulkOperation operation, Collection<MessagePosition> messages) {
+        return query(HEADS, operation, messages);
     }
 
-    private List<Current> query(String statement, Selection selection, Collection<MessagePosition> messages) {
+    private List<Current> query(String statement, BulkOperation operation, Collection<MessagePosition> messages) {
         if (messages.isEmpty()) {
             return List.of();
         }
         List<MessagePosition> keys = List.copyOf(messages);
-        long queueId = selection.queue().id();
-        int groupId = selection.consumerGroup().id();
+        long queueId = operation.queue().id();
+        int groupId = operation.consumerGroup().id();
         return QueuePartition.of(queueId, keys)
                 .sql(jdbc, statement)
                 .param("groupId", groupId)

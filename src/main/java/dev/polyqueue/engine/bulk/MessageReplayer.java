@@ -64,9 +64,9 @@ class MessageReplayer {
      * @throws dev.polyqueue.engine.QueueChangedException if the queue is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
-    BulkStep replay(Selection selection, List<MessagePosition> messages) {
-        Map<Long, Long> sizes = repository.lock(selection, messages);
-        Set<Long> replayed = new HashSet<>(repository.alreadyReplayed(selection, messages));
+    BulkStep replay(BulkOperation operation, List<MessagePosition> messages) {
+        Map<Long, Long> sizes = repository.lock(operation, messages);
+        Set<Long> replayed = new HashSet<>(repository.alreadyReplayed(operation, messages));
         sizes.values().removeIf(size -> size > memory.maxMessageBytes());
         List<MessagePosition> chosen = new ArrayList<>();
         long bytes = 0;
@@ -85,8 +85,8 @@ class MessageReplayer {
         if (!chosen.isEmpty()) {
             disk.require(bytes);
             try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
-                List<RoutedMessage> routed = repository.read(selection, chosen);
-                repository.record(selection, chosen, routed, send(selection.queue(), routed));
+                List<RoutedMessage> routed = repository.read(operation, chosen);
+                repository.record(operation, chosen, routed, send(operation.queue(), routed));
             }
         }
         return new BulkStep(chosen, List.of(), new BulkResult(chosen.size(), handled - chosen.size(), 0));

@@ -130,19 +130,19 @@ class ReplayRepository {
     }
 
     /** Locks the messages that are as they were selected, and returns their sizes by ID. */
-    Map<Long, Long> lock(Selection selection, List<MessagePosition> messages) {
-        sql(TAKE_TURN, selection, List.of()).query(Boolean.class).single();
+    Map<Long, Long> lock(BulkOperation operation, List<MessagePosition> messages) {
+        sql(TAKE_TURN, operation, List.of()).query(Boolean.class).single();
         Map<Long, Long> sizes = new HashMap<>();
-        sql(LOCK, selection, messages).query(row -> {
+        sql(LOCK, operation, messages).query(row -> {
             sizes.put(row.getLong("id"), row.getLong("size"));
         });
         return sizes;
     }
 
     /** The messages' origins with a replay that is still in the consumer group, or was sent after the request. */
-    Set<Long> alreadyReplayed(Selection selection, List<MessagePosition> messages) {
+    Set<Long> alreadyReplayed(BulkOperation operation, List<MessagePosition> messages) {
         return Set.copyOf(
-                sql(selection.queue().isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, selection, messages)
+                sql(operation.queue().isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, operation, messages)
                         .query((row, _) -> row.getLong("origin_id"))
                         .list());
     }
@@ -151,12 +151,12 @@ class ReplayRepository {
      * Reads locked messages, in the given order, as replays without a delay or a deduplication ID. A dead letter keeps
      * its source and its cause.
      */
-    List<RoutedMessage> read(Selection selection, List<MessagePosition> messages) {
-        return sql(READ, selection, messages)
+    List<RoutedMessage> read(BulkOperation operation, List<MessagePosition> messages) {
+        return sql(READ, operation, messages)
                 .query((row, _) -> new RoutedMessage(
-                        selection.queue(),
-                        replay(selection.queue(), row),
-                        List.of(selection.consumerGroup()),
+                        operation.queue(),
+                        replay(operation.queue(), row),
+                        List.of(operation.consumerGroup()),
                         true,
                         Attempts.stored(row.getBytes("attempts")).onArrival(),
                         row.getString("source")))
@@ -187,21 +187,24 @@ class ReplayRepository {
      * @param sent their results, all from the same time
      */
     void record(
-            Selection selection, List<MessagePosition> messages, List<RoutedMessage> routed, List<SentMessage> sent) {
-        sql(selection.queue().isFifo() ? FORGET_FIFO : FORGET, selection, messages)
+            BulkOperation operation,
+            List<MessagePosition> messages,
+            List<RoutedMessage> routed,
+            List<SentMessage> sent) {
+        sql(operation.queue().isFifo() ? FORGET_FIFO : FORGET, operation, messages)
                 .update();
-        sql(COUNT, selection, messages).update();
+        sql(COUNT, operation, messages).update();
         List<Replay> replays = IntStream.range(0, messages.size())
                 .mapToObj(i -> new Replay(
                         messages.get(i).originId(),
-                        selection.queue().isFifo()
+                        operation.queue().isFifo()
                                 ? sent.get(i).sequence()
                                 : sent.get(i).id(),
                         routed.get(i).message().messageGroup()))
                 .toList();
         records.record(
-                selection.queue().id(),
-                selection.consumerGroup().id(),
+                operation.queue().id(),
+                operation.consumerGroup().id(),
                 replays,
                 sent.getFirst().sentAt());
     }
@@ -219,12 +222,12 @@ class ReplayRepository {
                 """.formatted(alreadyReplayed);
     }
 
-    private StatementSpec sql(String statement, Selection selection, List<MessagePosition> messages) {
+    private StatementSpec sql(String statement, BulkOperation operation, List<MessagePosition> messages) {
         return jdbc.sql(statement)
-                .param("queueId", selection.queue().id())
-                .param("consumerGroupId", selection.consumerGroup().id())
-                .param("requestedAt", selection.requestedAt())
-                .param("archiveId", selection.consumerGroup().archiveId())
+                .param("queueId", operation.queue().id())
+                .param("consumerGroupId", operation.consumerGroup().id())
+                .param("requestedAt", operation.requestedAt())
+                .param("archiveId", operation.consumerGroup().archiveId())
                 .param("finishedAt", longs(messages, MessagePosition::visibleAt))
                 .param("id", longs(messages, MessagePosition::id))
                 .param("originId", longs(messages, MessagePosition::originId))

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Decides which of the selected messages an action applies to, and locks them where they are now: those that nobody has
- * received since their selection, or all if they are {@linkplain Selection#evenIfReceived named}.
+ * received since their selection, or all if they are {@linkplain BulkOperation#evenIfReceived named}.
  */
 @Component
 class SelectedMessageLocker {
@@ -41,10 +41,10 @@ class SelectedMessageLocker {
     }
 
     /** Returns the current positions by ID. Those of a FIFO release include the rest of each batch. */
-    Map<Long, MessagePosition> lock(Selection selection, List<MessagePosition> messages, long now) {
+    Map<Long, MessagePosition> lock(BulkOperation operation, List<MessagePosition> messages, long now) {
         Map<Long, MessagePosition> selected = byId(messages.stream());
         List<Current> locked =
-                selection.queue().isFifo() ? lockFifo(selection, selected, now) : lockStandard(selection, selected);
+                operation.queue().isFifo() ? lockFifo(operation, selected, now) : lockStandard(operation, selected);
         return byId(locked.stream().map(Current::position));
     }
 
@@ -52,18 +52,18 @@ class SelectedMessageLocker {
         return messages.collect(Collectors.toMap(MessagePosition::id, message -> message, (first, _) -> first));
     }
 
-    private List<Current> lockStandard(Selection selection, Map<Long, MessagePosition> selected) {
-        List<Current> locked = new ArrayList<>(repository.lock(selection, selected.values()));
+    private List<Current> lockStandard(BulkOperation operation, Map<Long, MessagePosition> selected) {
+        List<Current> locked = new ArrayList<>(repository.lock(operation, selected.values()));
         Map<Long, MessagePosition> missing = new HashMap<>(selected);
         locked.forEach(message -> missing.remove(message.id()));
         Deadline deadline = Deadline.after(MAX_WAIT);
         boolean hasSearched = false;
         while (!missing.isEmpty()) {
             List<Current> moved =
-                    new ArrayList<>(meant(selection, selected, repository.follow(selection, missing.values())));
+                    new ArrayList<>(meant(operation, selected, repository.follow(operation, missing.values())));
             moved.forEach(message -> missing.remove(message.id()));
-            if (selection.evenIfReceived() && !missing.isEmpty()) {
-                moved.addAll(repository.search(selection, missing.values()));
+            if (operation.evenIfReceived() && !missing.isEmpty()) {
+                moved.addAll(repository.search(operation, missing.values()));
                 if (!hasSearched) { // in a large queue, one search outlasts the wait
                     deadline = Deadline.after(MAX_WAIT);
                     hasSearched = true;
@@ -71,7 +71,7 @@ class SelectedMessageLocker {
             }
             missing.clear();
             moved.forEach(message -> missing.put(message.id(), message.position()));
-            for (Current message : repository.lock(selection, missing.values())) {
+            for (Current message : repository.lock(operation, missing.values())) {
                 locked.add(message);
                 missing.remove(message.id());
             }
@@ -80,21 +80,21 @@ class SelectedMessageLocker {
             }
             Deadline.after(PAUSE).await();
         }
-        return meant(selection, selected, locked);
+        return meant(operation, selected, locked);
     }
 
-    private List<Current> lockFifo(Selection selection, Map<Long, MessagePosition> selected, long now) {
-        Queue queue = selection.queue();
+    private List<Current> lockFifo(BulkOperation operation, Map<Long, MessagePosition> selected, long now) {
+        Queue queue = operation.queue();
         // A redrive's destination can be in the same queue, and must be locked at once so that the lock order holds
-        List<ConsumerGroup> owners = selection.action() == BulkAction.REDRIVE
+        List<ConsumerGroup> owners = operation.action() == BulkAction.REDRIVE
                 ? queue.allConsumerGroups()
-                : List.of(selection.consumerGroup());
+                : List.of(operation.consumerGroup());
         messageGroups.lock(selected.values().stream()
                 .flatMap(message ->
                         owners.stream().map(owner -> MessageGroupKey.of(queue, owner, message.messageGroup())))
                 .toList());
-        List<Current> meant = meant(selection, selected, repository.findFifo(selection, selected.values()));
-        return selection.action() == BulkAction.RELEASE ? wholeBatches(selection, selected, meant, now) : meant;
+        List<Current> meant = meant(operation, selected, repository.findFifo(operation, selected.values()));
+        return operation.action() == BulkAction.RELEASE ? wholeBatches(operation, selected, meant, now) : meant;
     }
 
     /**
@@ -102,7 +102,7 @@ class SelectedMessageLocker {
      * are released too, or else none, if one of them has been received since.
      */
     private List<Current> wholeBatches(
-            Selection selection, Map<Long, MessagePosition> selected, List<Current> meant, long now) {
+            BulkOperation operation, Map<Long, MessagePosition> selected, List<Current> meant, long now) {
         List<Current> inFlight =
                 meant.stream().filter(message -> message.isInFlight(now)).toList();
         Map<String, Long> latestReceives = inFlight.stream()
@@ -111,13 +111,13 @@ class SelectedMessageLocker {
         List<Current> others =
                 repository
                         .findReceivedInGroups(
-                                selection,
+                                operation,
                                 inFlight.stream().map(Current::position).toList())
                         .stream()
                         .filter(other -> other.isInFlight(now) && !meantIds.contains(other.id()))
                         .toList();
         Set<String> receivedSince = others.stream()
-                .filter(_ -> !selection.evenIfReceived())
+                .filter(_ -> !operation.evenIfReceived())
                 .filter(other -> selected.containsKey(other.id())
                         || other.receivedAt() > latestReceives.getOrDefault(groupOf(other), 0L))
                 .map(SelectedMessageLocker::groupOf)
@@ -131,11 +131,12 @@ class SelectedMessageLocker {
         return message.position().messageGroup();
     }
 
-    private static List<Current> meant(Selection selection, Map<Long, MessagePosition> selected, List<Current> found) {
+    private static List<Current> meant(
+            BulkOperation operation, Map<Long, MessagePosition> selected, List<Current> found) {
         return found.stream()
                 .filter(message -> {
                     MessagePosition seen = selected.get(message.id());
-                    return seen != null && (selection.evenIfReceived() || !isReceivedSince(message.position(), seen));
+                    return seen != null && (operation.evenIfReceived() || !isReceivedSince(message.position(), seen));
                 })
                 .toList();
     }

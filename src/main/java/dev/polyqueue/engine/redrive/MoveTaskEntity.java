@@ -106,7 +106,7 @@ class MoveTaskEntity implements Task {
     }
 
     @Override
-    public long changedMessages() {
+    public long doneMessages() {
         return moved;
     }
 

@@ -14,7 +14,7 @@ public interface Task {
     Integer perSecond();
 
     /** The number of messages changed so far, which is what the rate limits. */
-    long changedMessages();
+    long doneMessages();
 
     /** How it has ended; empty while it is active. */
     Optional<TaskEndedEvent> outcome();

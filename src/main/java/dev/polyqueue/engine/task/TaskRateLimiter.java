@@ -59,7 +59,7 @@ final class TaskRateLimiter {
         runs.put(task.id(), run);
         long first = run.moved == 0 ? 1 : 0;
         long due = (run.lastAt - run.since) * perSecond / SECOND + first;
-        return new Allowance(Math.max(0, due - (task.changedMessages() - run.moved)), run.lastAt);
+        return new Allowance(Math.max(0, due - (task.doneMessages() - run.moved)), run.lastAt);
     }
 
     /** Counts the time from now until the given time as running time, even if the task has had no step yet. */
@@ -71,7 +71,7 @@ final class TaskRateLimiter {
     /** Reads the clock under the lock, because an outdated reading would look like a clock that was set back. */
     private Run current(String account, TaskProgress task) {
         long now = clocks.applyAsLong(account);
-        return runs.getOrDefault(task.id(), new Run(now, task.changedMessages(), now, now))
+        return runs.getOrDefault(task.id(), new Run(now, task.doneMessages(), now, now))
                 .at(now);
     }
 

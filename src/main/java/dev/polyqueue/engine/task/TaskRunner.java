@@ -119,7 +119,7 @@ public class TaskRunner {
             return false;
         }
         Allowance allowance =
-                rates.allowance(task.account(), new TaskProgress(id, task.changedMessages()), task.perSecond());
+                rates.allowance(task.account(), new TaskProgress(id, task.doneMessages()), task.perSecond());
         // The clock may have been set back while the stored times have not. A reset that begins later waits for the row
         if (receivers.isPaused(task.account())) {
             return false;

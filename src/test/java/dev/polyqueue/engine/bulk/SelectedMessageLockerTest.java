@@ -16,7 +16,7 @@ class SelectedMessageLockerTest {
 
     @Test
     void aMessageThatKeepsMovingIsSearchedForOnceAndThenFollowed() {
-        Selection named = new Selection(mock(), mock(), BulkAction.DELETE, 0, true);
+        BulkOperation named = new BulkOperation(mock(), mock(), BulkAction.DELETE, 0, true);
         Current received = new Current(MessagePosition.standard(1, 2, 7), 1, Attempts.stored(null));
         Current retried = new Current(MessagePosition.standard(1, 3, 7), 2, Attempts.stored(null));
         CurrentMessageRepository repository = mock();

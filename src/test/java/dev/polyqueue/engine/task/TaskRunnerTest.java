@@ -80,7 +80,7 @@ class TaskRunnerTest {
         }
 
         @Override
-        public long changedMessages() {
+        public long doneMessages() {
             return steps;
         }
 

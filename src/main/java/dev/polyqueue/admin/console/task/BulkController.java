@@ -44,7 +44,7 @@ class BulkController {
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      */
     @PostMapping("/actions")
-    BulkResult changeMessages(
+    BulkResultView changeMessages(
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
             @RequestBody @Valid ActionRequest request,
@@ -52,7 +52,7 @@ class BulkController {
         AuditLog.note(http, "selected", request.messages().size());
         BulkResult result = tasks.apply(reference, group, request);
         AuditLog.note(http, "count", result.done());
-        return result;
+        return BulkResultView.of(result);
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.polyqueue.admin.console.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import java.time.Instant;
 import java.util.Locale;
@@ -32,7 +31,7 @@ public record TaskView(
         @Nullable Integer perSecond,
         long selected,
         @Nullable String failure,
-        @JsonUnwrapped BulkResult result) {
+        @JsonUnwrapped BulkResultView result) {
 
     /** @param now the time on the server's clock */
     public static TaskView of(BulkTask task, long now) {
@@ -47,6 +46,6 @@ public record TaskView(
                 task.perSecond(),
                 task.selected(),
                 task.failure(),
-                task.result());
+                BulkResultView.of(task.result()));
     }
 }

@@ -11,13 +11,13 @@ import java.util.Optional;
  * @param requestedAt epoch milliseconds of the service's clock
  * @param evenIfReceived whether the messages are named, so that it does not matter who has received them since
  */
-record Selection(
+record BulkOperation(
         Queue queue, ConsumerGroup consumerGroup, BulkAction action, long requestedAt, boolean evenIfReceived) {
 
     /** Empty if the task's queue or consumer group is gone. */
-    static Optional<Selection> of(BulkTask task, QueueCache queues) {
+    static Optional<BulkOperation> of(BulkTask task, QueueCache queues) {
         return queues.find(task.queue())
                 .flatMap(queue -> queue.consumerGroup(task.group())
-                        .map(group -> new Selection(queue, group, task.action(), task.createdAt(), false)));
+                        .map(group -> new BulkOperation(queue, group, task.action(), task.createdAt(), false)));
     }
 }
