@@ -5,12 +5,15 @@ import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.archive.ArchiveKey;
 import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveRepository;
 import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MessageTransfer;
@@ -76,23 +79,20 @@ class BulkActionRunner {
                 context.destinations(queue, inDeadLetterGroup ? queue.key().name() : null);
         BulkStep step = switch (operation.action()) {
             case SELECT -> throw new IllegalArgumentException("A selection has no action");
-            case DELETE -> delete(operation, messages, now);
-            case DELETE_ARCHIVED ->
-                step(
-                        messages,
-                        messages,
-                        archives.delete(
-                                queue,
-                                operation.consumerGroup(),
-                                messages.stream()
-                                        .map(MessagePosition::archiveKey)
-                                        .toList()));
-            case REPLAY -> replayer.replay(operation, messages);
-            case RELEASE -> release(operation, messages, now);
-            case REDRIVE ->
-                inDeadLetterGroup && !queue.isFifo()
-                        ? returnToConsumerGroup(operation, messages, now)
-                        : redrive(operation, messages, locker.lock(operation, messages, now), destinations, now);
+            case DELETE -> delete(operation, Queued.all(messages), now);
+            case DELETE_ARCHIVED -> {
+                List<ArchiveKey> keys =
+                        Archived.all(messages).stream().map(Archived::key).toList();
+                yield step(messages, messages, archives.delete(queue, operation.consumerGroup(), keys));
+            }
+            case REPLAY -> replayer.replay(operation, Archived.all(messages));
+            case RELEASE -> release(operation, Queued.all(messages), now);
+            case REDRIVE -> {
+                List<Queued> queued = Queued.all(messages);
+                yield inDeadLetterGroup && !queue.isFifo()
+                        ? returnToConsumerGroup(operation, queued, now)
+                        : redrive(operation, queued, locker.lock(operation, queued, now), destinations, now);
+            }
         };
         if (!step.done().isEmpty()) {
             commitOrder.afterCommit(() -> report(operation, step, now));
@@ -105,20 +105,19 @@ class BulkActionRunner {
         return step;
     }
 
-    private BulkStep delete(BulkOperation operation, List<MessagePosition> messages, long now) {
+    private BulkStep delete(BulkOperation operation, List<Queued> messages, long now) {
         Archiving archiving =
                 policy.archiving(ArchiveOutcome.REMOVED, operation.queue(), operation.consumerGroup(), now);
-        List<MessagePosition> some = messages.subList(0, archiving.maxMessages(messages.size()));
-        List<MessagePosition> locked = inOrder(some, locker.lock(operation, some, now));
+        List<Queued> some = messages.subList(0, archiving.maxMessages(messages.size()));
+        List<Queued> locked = inOrder(some, locker.lock(operation, some, now));
         return step(
                 some,
                 locked,
                 selected.delete(operation.queue(), operation.consumerGroup().id(), locked, archiving, now));
     }
 
-    private BulkStep release(BulkOperation operation, List<MessagePosition> messages, long now) {
-        List<MessagePosition> locked =
-                List.copyOf(locker.lock(operation, messages, now).values());
+    private BulkStep release(BulkOperation operation, List<Queued> messages, long now) {
+        List<Queued> locked = List.copyOf(locker.lock(operation, messages, now).values());
         return step(
                 messages,
                 locked,
@@ -126,7 +125,7 @@ class BulkActionRunner {
     }
 
     /** The current positions of those messages that are locked. */
-    private static List<MessagePosition> inOrder(List<MessagePosition> messages, Map<Long, MessagePosition> locked) {
+    private static List<Queued> inOrder(List<Queued> messages, Map<Long, Queued> locked) {
         return messages.stream()
                 .map(message -> locked.get(message.id()))
                 .filter(Objects::nonNull)
@@ -135,7 +134,7 @@ class BulkActionRunner {
     }
 
     /** Only the given messages count, although a release can change others too. */
-    private static BulkStep step(List<MessagePosition> messages, List<MessagePosition> locked, Set<Long> changed) {
+    private static <P extends MessagePosition> BulkStep step(List<P> messages, List<P> locked, Set<Long> changed) {
         long done = messages.stream()
                 .map(MessagePosition::id)
                 .distinct()
@@ -155,14 +154,14 @@ class BulkActionRunner {
     }
 
     /** Returns messages from a standard queue's dead-letter group to the consumer group that they came from. */
-    private BulkStep returnToConsumerGroup(BulkOperation operation, List<MessagePosition> messages, long now) {
+    private BulkStep returnToConsumerGroup(BulkOperation operation, List<Queued> messages, long now) {
         Queue queue = operation.queue();
         Optional<ConsumerGroup> target =
                 queue.consumerGroup(String.valueOf(operation.consumerGroup().deadLettersOf()));
         if (target.isEmpty()) {
             return new BulkStep(List.of(), List.of(), new BulkResult(0, 0, messages.size()));
         }
-        List<MessagePosition> locked = inOrder(messages, locker.lock(operation, messages, now));
+        List<Queued> locked = inOrder(messages, locker.lock(operation, messages, now));
         List<Moved> moved = selected.returnToConsumerGroup(
                 queue, operation.consumerGroup().id(), target.get(), locked, visibleBy(operation, now), now);
         replays.recordRedriven(moved, now);
@@ -173,13 +172,13 @@ class BulkActionRunner {
     /** Processes only the first messages if all of them would be too large for one step. */
     private BulkStep redrive(
             BulkOperation operation,
-            List<MessagePosition> messages,
-            Map<Long, MessagePosition> locked,
+            List<Queued> messages,
+            Map<Long, Queued> locked,
             DestinationResolver destinations,
             long now) {
         Queue queue = operation.queue();
         ConsumerGroup from = operation.consumerGroup();
-        List<MessagePosition> current = inOrder(messages, locked);
+        List<Queued> current = inOrder(messages, locked);
         List<MoveCandidate> movable = new ArrayList<>();
         int withoutSource = 0;
         long bytes = 0;
@@ -205,7 +204,8 @@ class BulkActionRunner {
 
     private void report(BulkOperation operation, BulkStep step, long now) {
         Queue queue = operation.queue();
-        List<Receipt> receipts = step.done().stream()
+        List<Queued> done = operation.action().isOnArchive() ? List.of() : Queued.all(step.done());
+        List<Receipt> receipts = done.stream()
                 .map(message -> new Receipt(
                         queue.id(),
                         operation.consumerGroup().id(),
@@ -218,7 +218,7 @@ class BulkActionRunner {
                         queue.isFifo() ? message.messageGroup() : null))
                 .toList();
         List<Settled> results =
-                step.done().stream().map(message -> Settled.done(message.id())).toList();
+                done.stream().map(message -> Settled.done(message.id())).toList();
         switch (operation.action()) {
             case DELETE -> observer.deleted(queue, receipts, results);
             case RELEASE ->

@@ -10,4 +10,4 @@ import java.util.List;
  * @param done the messages that were deleted, released or redriven
  * @param moved those of them that are in another queue now
  */
-record BulkStep(List<MessagePosition> done, List<Moved> moved, BulkResult result) {}
+record BulkStep(List<? extends MessagePosition> done, List<Moved> moved, BulkResult result) {}

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -164,21 +165,23 @@ public class BulkTaskService {
     public boolean select(BulkTask task, List<MessagePosition> messages, int skipped) {
         if (task.action() == BulkAction.SELECT) { // a delete must work on a full disk
             disk.require(messages.stream()
-                    .mapToLong(
-                            message -> POSITION_BYTES + message.messageGroup().length())
+                    .mapToLong(message -> POSITION_BYTES
+                            + SelectedMessageRepository.storedText(message).length())
                     .sum());
         }
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
             long before = entity.select(messages.size(), skipped, now());
             if (!messages.isEmpty()) {
                 selected.add(
-                        task.id(), before, task.action() == BulkAction.REPLAY ? markWaiting(task, messages) : messages);
+                        task.id(),
+                        before,
+                        task.action() == BulkAction.REPLAY ? markWaiting(task, Archived.all(messages)) : messages);
             }
         });
     }
 
     /** The replay itself checks again. This check only makes the count right, which the user sees first. */
-    private List<MessagePosition> markWaiting(BulkTask task, List<MessagePosition> messages) {
+    private List<Archived> markWaiting(BulkTask task, List<Archived> messages) {
         Set<Long> waiting = BulkOperation.of(task, queues)
                 .map(operation -> replays.alreadyReplayed(operation, messages))
                 .orElse(Set.of());

@@ -7,7 +7,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.DeliveryAttempt;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.store.MessageSql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -67,7 +67,7 @@ class CurrentMessageRepository {
             """, Map.of("maxBatch", MAX_BATCH));
 
     /** A message as it is now. */
-    record Current(MessagePosition position, int receiveCount, Attempts attempts) {
+    record Current(Queued position, int receiveCount, Attempts attempts) {
 
         long id() {
             return position.id();
@@ -89,34 +89,34 @@ class CurrentMessageRepository {
     }
 
     /** Locks the standard messages that are at exactly these positions, except those that others have locked. */
-    List<Current> lock(BulkOperation operation, Collection<MessagePosition> messages) {
+    List<Current> lock(BulkOperation operation, Collection<Queued> messages) {
         return query(LOCK, operation, messages);
     }
 
     /** Finds standard messages after any move but their first receive, which leaves no trace. */
-    List<Current> follow(BulkOperation operation, Collection<MessagePosition> messages) {
+    List<Current> follow(BulkOperation operation, Collection<Queued> messages) {
         return query(FOLLOW, operation, messages);
     }
 
     /** Finds standard messages wherever they are. This reads the index of the whole consumer group. */
-    List<Current> search(BulkOperation operation, Collection<MessagePosition> messages) {
+    List<Current> search(BulkOperation operation, Collection<Queued> messages) {
         return query(SEARCH, operation, messages);
     }
 
-    List<Current> findFifo(BulkOperation operation, Collection<MessagePosition> messages) {
+    List<Current> findFifo(BulkOperation operation, Collection<Queued> messages) {
         return query(FIND_FIFO, operation, messages);
     }
 
     /** Finds all received messages in the message groups of the given ones. */
-    List<Current> findReceivedInGroups(BulkOperation operation, Collection<MessagePosition> messages) {
+    List<Current> findReceivedInGroups(BulkOperation operation, Collection<Queued> messages) {
         return query(HEADS, operation, messages);
     }
 
-    private List<Current> query(String statement, BulkOperation operation, Collection<MessagePosition> messages) {
+    private List<Current> query(String statement, BulkOperation operation, Collection<Queued> messages) {
         if (messages.isEmpty()) {
             return List.of();
         }
-        List<MessagePosition> keys = List.copyOf(messages);
+        List<Queued> keys = List.copyOf(messages);
         long queueId = operation.queue().id();
         int groupId = operation.consumerGroup().id();
         return QueuePartition.of(queueId, keys)
@@ -124,11 +124,11 @@ class CurrentMessageRepository {
                 .param("groupId", groupId)
                 .param("queueIds", longs(keys, _ -> queueId))
                 .param("consumerGroupId", ints(keys, _ -> groupId))
-                .param("bucket", ints(keys, MessagePosition::bucket))
-                .param("visibleAt", longs(keys, MessagePosition::visibleAt))
-                .param("id", longs(keys, MessagePosition::id))
-                .param("messageGroup", texts(keys, MessagePosition::messageGroup))
-                .param("sequence", longs(keys, MessagePosition::sequence))
+                .param("bucket", ints(keys, Queued::bucket))
+                .param("visibleAt", longs(keys, Queued::visibleAt))
+                .param("id", longs(keys, Queued::id))
+                .param("messageGroup", texts(keys, Queued::messageGroup))
+                .param("sequence", longs(keys, Queued::sequence))
                 .query((row, _) -> current(row))
                 .list();
     }
@@ -136,14 +136,13 @@ class CurrentMessageRepository {
     private static Current current(ResultSet row) throws SQLException {
         int receiveCount = row.getInt("receive_count");
         Attempts attempts = Attempts.stored(row.getBytes("attempts"));
-        MessagePosition position = new MessagePosition(
+        Queued position = new Queued(
                 row.getInt("bucket"),
                 row.getLong("visible_at"),
                 row.getLong("id"),
                 row.getLong("sequence"),
                 row.getString("message_group"),
-                false,
-                MessagePosition.lastReceive(receiveCount, attempts));
+                Queued.lastReceive(receiveCount, attempts));
         return new Current(position, receiveCount, attempts);
     }
 }

@@ -7,7 +7,7 @@ import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MessageTransfer;
@@ -64,14 +64,14 @@ class MessageReplayer {
      * @throws dev.polyqueue.engine.QueueChangedException if the queue is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
-    BulkStep replay(BulkOperation operation, List<MessagePosition> messages) {
+    BulkStep replay(BulkOperation operation, List<Archived> messages) {
         Map<Long, Long> sizes = repository.lock(operation, messages);
         Set<Long> replayed = new HashSet<>(repository.alreadyReplayed(operation, messages));
         sizes.values().removeIf(size -> size > memory.maxMessageBytes());
-        List<MessagePosition> chosen = new ArrayList<>();
+        List<Archived> chosen = new ArrayList<>();
         long bytes = 0;
         int handled = 0;
-        for (MessagePosition message : messages) {
+        for (Archived message : messages) {
             Long size = sizes.remove(message.id());
             if (size != null && replayed.add(message.originId())) {
                 if (!chosen.isEmpty() && bytes + size > transfer.maxStepBytes()) {

@@ -13,7 +13,7 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
 import dev.polyqueue.engine.message.archive.ReplayRecordRepository.Replay;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.Queue;
@@ -130,7 +130,7 @@ class ReplayRepository {
     }
 
     /** Locks the messages that are as they were selected, and returns their sizes by ID. */
-    Map<Long, Long> lock(BulkOperation operation, List<MessagePosition> messages) {
+    Map<Long, Long> lock(BulkOperation operation, List<Archived> messages) {
         sql(TAKE_TURN, operation, List.of()).query(Boolean.class).single();
         Map<Long, Long> sizes = new HashMap<>();
         sql(LOCK, operation, messages).query(row -> {
@@ -140,7 +140,7 @@ class ReplayRepository {
     }
 
     /** The messages' origins with a replay that is still in the consumer group, or was sent after the request. */
-    Set<Long> alreadyReplayed(BulkOperation operation, List<MessagePosition> messages) {
+    Set<Long> alreadyReplayed(BulkOperation operation, List<Archived> messages) {
         return Set.copyOf(
                 sql(operation.queue().isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, operation, messages)
                         .query((row, _) -> row.getLong("origin_id"))
@@ -151,7 +151,7 @@ class ReplayRepository {
      * Reads locked messages, in the given order, as replays without a delay or a deduplication ID. A dead letter keeps
      * its source and its cause.
      */
-    List<RoutedMessage> read(BulkOperation operation, List<MessagePosition> messages) {
+    List<RoutedMessage> read(BulkOperation operation, List<Archived> messages) {
         return sql(READ, operation, messages)
                 .query((row, _) -> new RoutedMessage(
                         operation.queue(),
@@ -186,11 +186,7 @@ class ReplayRepository {
      * @param routed one for each message
      * @param sent their results, all from the same time
      */
-    void record(
-            BulkOperation operation,
-            List<MessagePosition> messages,
-            List<RoutedMessage> routed,
-            List<SentMessage> sent) {
+    void record(BulkOperation operation, List<Archived> messages, List<RoutedMessage> routed, List<SentMessage> sent) {
         sql(operation.queue().isFifo() ? FORGET_FIFO : FORGET, operation, messages)
                 .update();
         sql(COUNT, operation, messages).update();
@@ -222,15 +218,15 @@ class ReplayRepository {
                 """.formatted(alreadyReplayed);
     }
 
-    private StatementSpec sql(String statement, BulkOperation operation, List<MessagePosition> messages) {
+    private StatementSpec sql(String statement, BulkOperation operation, List<Archived> messages) {
         return jdbc.sql(statement)
                 .param("queueId", operation.queue().id())
                 .param("consumerGroupId", operation.consumerGroup().id())
                 .param("requestedAt", operation.requestedAt())
                 .param("archiveId", operation.consumerGroup().archiveId())
-                .param("finishedAt", longs(messages, MessagePosition::visibleAt))
-                .param("id", longs(messages, MessagePosition::id))
-                .param("originId", longs(messages, MessagePosition::originId))
-                .param("replays", ints(messages, MessagePosition::replays));
+                .param("finishedAt", longs(messages, Archived::finishedAt))
+                .param("id", longs(messages, Archived::id))
+                .param("originId", longs(messages, Archived::originId))
+                .param("replays", ints(messages, Archived::replays));
     }
 }

@@ -4,7 +4,7 @@ import dev.polyqueue.engine.bulk.CurrentMessageRepository.Current;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
@@ -41,20 +41,20 @@ class SelectedMessageLocker {
     }
 
     /** Returns the current positions by ID. Those of a FIFO release include the rest of each batch. */
-    Map<Long, MessagePosition> lock(BulkOperation operation, List<MessagePosition> messages, long now) {
-        Map<Long, MessagePosition> selected = byId(messages.stream());
+    Map<Long, Queued> lock(BulkOperation operation, List<Queued> messages, long now) {
+        Map<Long, Queued> selected = byId(messages.stream());
         List<Current> locked =
                 operation.queue().isFifo() ? lockFifo(operation, selected, now) : lockStandard(operation, selected);
         return byId(locked.stream().map(Current::position));
     }
 
-    private static Map<Long, MessagePosition> byId(Stream<MessagePosition> messages) {
-        return messages.collect(Collectors.toMap(MessagePosition::id, message -> message, (first, _) -> first));
+    private static Map<Long, Queued> byId(Stream<Queued> messages) {
+        return messages.collect(Collectors.toMap(Queued::id, message -> message, (first, _) -> first));
     }
 
-    private List<Current> lockStandard(BulkOperation operation, Map<Long, MessagePosition> selected) {
+    private List<Current> lockStandard(BulkOperation operation, Map<Long, Queued> selected) {
         List<Current> locked = new ArrayList<>(repository.lock(operation, selected.values()));
-        Map<Long, MessagePosition> missing = new HashMap<>(selected);
+        Map<Long, Queued> missing = new HashMap<>(selected);
         locked.forEach(message -> missing.remove(message.id()));
         Deadline deadline = Deadline.after(MAX_WAIT);
         boolean hasSearched = false;
@@ -83,7 +83,7 @@ class SelectedMessageLocker {
         return meant(operation, selected, locked);
     }
 
-    private List<Current> lockFifo(BulkOperation operation, Map<Long, MessagePosition> selected, long now) {
+    private List<Current> lockFifo(BulkOperation operation, Map<Long, Queued> selected, long now) {
         Queue queue = operation.queue();
         // A redrive's destination can be in the same queue, and must be locked at once so that the lock order holds
         List<ConsumerGroup> owners = operation.action() == BulkAction.REDRIVE
@@ -102,7 +102,7 @@ class SelectedMessageLocker {
      * are released too, or else none, if one of them has been received since.
      */
     private List<Current> wholeBatches(
-            BulkOperation operation, Map<Long, MessagePosition> selected, List<Current> meant, long now) {
+            BulkOperation operation, Map<Long, Queued> selected, List<Current> meant, long now) {
         List<Current> inFlight =
                 meant.stream().filter(message -> message.isInFlight(now)).toList();
         Map<String, Long> latestReceives = inFlight.stream()
@@ -131,17 +131,16 @@ class SelectedMessageLocker {
         return message.position().messageGroup();
     }
 
-    private static List<Current> meant(
-            BulkOperation operation, Map<Long, MessagePosition> selected, List<Current> found) {
+    private static List<Current> meant(BulkOperation operation, Map<Long, Queued> selected, List<Current> found) {
         return found.stream()
                 .filter(message -> {
-                    MessagePosition seen = selected.get(message.id());
+                    Queued seen = selected.get(message.id());
                     return seen != null && (operation.evenIfReceived() || !isReceivedSince(message.position(), seen));
                 })
                 .toList();
     }
 
-    private static boolean isReceivedSince(MessagePosition current, MessagePosition seen) {
+    private static boolean isReceivedSince(Queued current, Queued seen) {
         return seen.lastReceive() == NOT_RECORDED
                 ? current.visibleAt() != seen.visibleAt()
                 : current.lastReceive() != seen.lastReceive();

@@ -13,6 +13,8 @@ import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -115,7 +117,10 @@ class SelectedMessageRepository {
                     :messageGroup::text[], :lastReceive::int8[])
             """;
 
-    /** Each row of {@code bulk_message} holds a chunk of positions in arrays. One call reads from one chunk. */
+    /**
+     * Each row of {@code bulk_message} holds a chunk of positions in arrays. One call reads from one chunk. For an
+     * archived message, the bucket, visibility time and message group hold its replays, finishing time and origin.
+     */
     private static final String NEXT = """
             SELECT message.bucket, message.visible_at, message.id, message.sequence, message.message_group,
                    message.last_receive
@@ -182,29 +187,36 @@ class SelectedMessageRepository {
      *
      * @param before the number of messages selected earlier
      */
-    void add(String taskId, long before, List<MessagePosition> messages) {
+    void add(String taskId, long before, List<? extends MessagePosition> messages) {
         jdbc.sql(APPEND)
                 .param("taskId", taskId)
                 .param("before", before)
-                .param("bucket", ints(messages, MessagePosition::bucket))
-                .param("visibleAt", longs(messages, MessagePosition::visibleAt))
+                .param("bucket", ints(messages, each -> switch (each) {
+                    case Queued queued -> queued.bucket();
+                    case Archived archived -> archived.replays();
+                }))
+                .param("visibleAt", longs(messages, each -> switch (each) {
+                    case Queued queued -> queued.visibleAt();
+                    case Archived archived -> archived.finishedAt();
+                }))
                 .param("messageId", longs(messages, MessagePosition::id))
                 .param("sequence", longs(messages, MessagePosition::sequence))
-                .param("messageGroup", texts(messages, MessagePosition::messageGroup))
+                .param("messageGroup", texts(messages, SelectedMessageRepository::storedText))
                 .param("lastReceive", longs(messages, MessagePosition::lastReceive))
                 .update();
     }
 
+    /** The only part of a stored position that varies in length. */
+    static String storedText(MessagePosition position) {
+        return switch (position) {
+            case Queued queued -> queued.messageGroup();
+            case Archived archived -> Long.toString(archived.originId());
+        };
+    }
+
     /** Marks an archived message that has a replay still in the queue, so that {@link #sortForReplay} skips it. */
-    static MessagePosition stillWaiting(MessagePosition message) {
-        return new MessagePosition(
-                STILL_WAITING,
-                message.visibleAt(),
-                message.id(),
-                message.sequence(),
-                message.messageGroup(),
-                true,
-                MessagePosition.NO_RECEIVE);
+    static Archived stillWaiting(Archived message) {
+        return new Archived(STILL_WAITING, message.finishedAt(), message.id(), message.sequence(), message.originId());
     }
 
     Sorted sortForReplay(String taskId) {
@@ -219,10 +231,10 @@ class SelectedMessageRepository {
      *
      * @param remaining the number of messages that are not processed yet
      */
-    List<MessagePosition> next(String taskId, long remaining, int limit) {
+    List<MessagePosition> next(String taskId, boolean archived, long remaining, int limit) {
         long stored =
                 jdbc.sql(COUNT).param("id", taskId).query(Long.class).optional().orElse(0L);
-        return after(taskId, false, stored - remaining, limit);
+        return after(taskId, archived, stored - remaining, limit);
     }
 
     /** @param passed the number of messages to leave out at the beginning */
@@ -231,15 +243,18 @@ class SelectedMessageRepository {
                 .param("id", taskId)
                 .param("passed", passed)
                 .param("limit", limit)
-                .query((row, _) -> new MessagePosition(
-                        row.getInt("bucket"),
-                        row.getLong("visible_at"),
-                        row.getLong("id"),
-                        row.getLong("sequence"),
-                        row.getString("message_group"),
-                        archived,
-                        Objects.requireNonNullElse(
-                                row.getObject("last_receive", Long.class), SelectedMessageLocker.NOT_RECORDED)))
+                .<MessagePosition>query((row, _) -> {
+                    int bucket = row.getInt("bucket");
+                    long time = row.getLong("visible_at");
+                    long id = row.getLong("id");
+                    long sequence = row.getLong("sequence");
+                    String text = row.getString("message_group");
+                    long lastReceive = Objects.requireNonNullElse(
+                            row.getObject("last_receive", Long.class), SelectedMessageLocker.NOT_RECORDED);
+                    return archived
+                            ? new Archived(bucket, time, id, sequence, Long.parseLong(text))
+                            : new Queued(bucket, time, id, sequence, text, lastReceive);
+                })
                 .list();
     }
 
@@ -249,7 +264,7 @@ class SelectedMessageRepository {
     }
 
     /** Deletes messages and returns the ids of those that were there. */
-    Set<Long> delete(Queue queue, int consumerGroupId, List<MessagePosition> seen, Archiving archiving, long now) {
+    Set<Long> delete(Queue queue, int consumerGroupId, List<Queued> seen, Archiving archiving, long now) {
         if (!queue.isFifo()) {
             return new HashSet<>(archiving.delete(
                     DELETE, ARCHIVE, text -> standard(sql(text, queue, seen), consumerGroupId, seen), ID));
@@ -264,7 +279,7 @@ class SelectedMessageRepository {
     }
 
     /** Makes messages visible and returns the ids of those that were there. */
-    Set<Long> release(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
+    Set<Long> release(Queue queue, int consumerGroupId, List<Queued> seen, long now) {
         int maxReceives = queue.consumerGroup(consumerGroupId)
                 .map(queue::maxReceiveCount)
                 .filter(limit -> limit > 0)
@@ -303,12 +318,7 @@ class SelectedMessageRepository {
      * @param visibleBy leaves out those that are hidden until after this time
      */
     List<Moved> returnToConsumerGroup(
-            Queue queue,
-            int consumerGroupId,
-            ConsumerGroup target,
-            List<MessagePosition> seen,
-            long visibleBy,
-            long now) {
+            Queue queue, int consumerGroupId, ConsumerGroup target, List<Queued> seen, long visibleBy, long now) {
         return standard(
                         sql(RETURN_TO_GROUP, queue, seen)
                                 .param("sourceConsumerGroupId", consumerGroupId)
@@ -332,21 +342,21 @@ class SelectedMessageRepository {
                 .param("queueIds", longs(keys, _ -> queue.id()));
     }
 
-    private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
+    private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<Queued> seen) {
         return change.param("consumerGroupId", ints(seen, _ -> consumerGroupId))
-                .param("bucket", ints(seen, MessagePosition::bucket))
-                .param("visibleAt", longs(seen, MessagePosition::visibleAt))
-                .param("id", longs(seen, MessagePosition::id));
+                .param("bucket", ints(seen, Queued::bucket))
+                .param("visibleAt", longs(seen, Queued::visibleAt))
+                .param("id", longs(seen, Queued::id));
     }
 
-    private static StatementSpec fifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
+    private static StatementSpec fifo(StatementSpec change, int consumerGroupId, List<Queued> seen) {
         return change.param("consumerGroupId", ints(seen, _ -> consumerGroupId))
-                .param("messageGroup", texts(seen, MessagePosition::messageGroup))
-                .param("sequence", longs(seen, MessagePosition::sequence));
+                .param("messageGroup", texts(seen, Queued::messageGroup))
+                .param("sequence", longs(seen, Queued::sequence));
     }
 
     private Set<Long> changeFifo(
-            Queue queue, int consumerGroupId, List<MessagePosition> seen, long now, Supplier<List<Long>> change) {
+            Queue queue, int consumerGroupId, List<Queued> seen, long now, Supplier<List<Long>> change) {
         List<MessageGroupKey> keys = seen.stream()
                 .map(message -> new MessageGroupKey(queue.id(), consumerGroupId, message.messageGroup()))
                 .toList();

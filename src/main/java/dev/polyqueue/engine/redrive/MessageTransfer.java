@@ -14,7 +14,7 @@ import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.fifo.NewFifoDelivery;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.standard.NewDelivery;
@@ -82,7 +82,7 @@ public class MessageTransfer {
     }
 
     /** Returns those of the messages that are still at the given positions, and can be moved. */
-    public List<MoveCandidate> findMovable(Queue source, ConsumerGroup from, List<MessagePosition> messages, long now) {
+    public List<MoveCandidate> findMovable(Queue source, ConsumerGroup from, List<Queued> messages, long now) {
         return repository.findAt(source, from.id(), messages, now);
     }
 

@@ -5,7 +5,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.QueuePartition;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.queue.Queue;
@@ -138,23 +138,23 @@ class MovableMessageRepository {
     }
 
     /** Returns those of the messages that are still at the given positions, and can be moved. */
-    List<MoveCandidate> findAt(Queue source, int consumerGroupId, List<MessagePosition> messages, long now) {
+    List<MoveCandidate> findAt(Queue source, int consumerGroupId, List<Queued> messages, long now) {
         if (source.isFifo()) {
             return sql(FIND_AT_FIFO, source, messages)
                     .param("consumerGroupId", ints(messages, _ -> consumerGroupId))
-                    .param("messageGroup", texts(messages, MessagePosition::messageGroup))
-                    .param("sequence", longs(messages, MessagePosition::sequence))
+                    .param("messageGroup", texts(messages, Queued::messageGroup))
+                    .param("sequence", longs(messages, Queued::sequence))
                     .param("now", now)
                     .query((row, _) -> MoveCandidate.of(row))
                     .list();
         }
-        List<MessagePosition> visible =
+        List<Queued> visible =
                 messages.stream().filter(message -> message.visibleAt() <= now).toList();
         return sql(FIND_AT, source, visible)
                 .param("consumerGroupId", ints(visible, _ -> consumerGroupId))
-                .param("bucket", ints(visible, MessagePosition::bucket))
-                .param("visibleAt", longs(visible, MessagePosition::visibleAt))
-                .param("id", longs(visible, MessagePosition::id))
+                .param("bucket", ints(visible, Queued::bucket))
+                .param("visibleAt", longs(visible, Queued::visibleAt))
+                .param("id", longs(visible, Queued::id))
                 .query((row, _) -> MoveCandidate.of(row))
                 .list();
     }

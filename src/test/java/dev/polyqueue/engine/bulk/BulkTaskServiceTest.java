@@ -7,6 +7,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class BulkTaskServiceTest {
         };
         BulkTaskRepository repository = mock();
         BulkTaskService tasks = new BulkTaskService(repository, mock(), mock(), mock(), mock(), mock(), mock(), disk);
-        List<MessagePosition> messages = List.of(MessagePosition.standard(0, 1, 1));
+        List<MessagePosition> messages = List.of(Queued.standard(0, 1, 1));
         BulkTask task = mock();
         when(task.action()).thenReturn(BulkAction.SELECT);
 

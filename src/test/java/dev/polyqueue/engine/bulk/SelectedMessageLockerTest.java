@@ -8,7 +8,7 @@ import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.bulk.CurrentMessageRepository.Current;
 import dev.polyqueue.engine.message.Attempts;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +17,8 @@ class SelectedMessageLockerTest {
     @Test
     void aMessageThatKeepsMovingIsSearchedForOnceAndThenFollowed() {
         BulkOperation named = new BulkOperation(mock(), mock(), BulkAction.DELETE, 0, true);
-        Current received = new Current(MessagePosition.standard(1, 2, 7), 1, Attempts.stored(null));
-        Current retried = new Current(MessagePosition.standard(1, 3, 7), 2, Attempts.stored(null));
+        Current received = new Current(Queued.standard(1, 2, 7), 1, Attempts.stored(null));
+        Current retried = new Current(Queued.standard(1, 3, 7), 2, Attempts.stored(null));
         CurrentMessageRepository repository = mock();
         when(repository.search(any(), any())).thenReturn(List.of(received));
         when(repository.follow(any(), any())).thenReturn(List.of()).thenReturn(List.of(retried));
@@ -27,8 +27,7 @@ class SelectedMessageLockerTest {
                 .thenReturn(List.of())
                 .thenReturn(List.of(retried));
 
-        assertThat(new SelectedMessageLocker(repository, mock())
-                        .lock(named, List.of(MessagePosition.standard(0, 1, 7)), 0))
+        assertThat(new SelectedMessageLocker(repository, mock()).lock(named, List.of(Queued.standard(0, 1, 7)), 0))
                 .containsValue(retried.position());
         verify(repository).search(any(), any());
     }

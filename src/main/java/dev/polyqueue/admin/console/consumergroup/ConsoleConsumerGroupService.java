@@ -109,8 +109,8 @@ class ConsoleConsumerGroupService {
     }
 
     private TriedMessage tried(Queue queue, FoundMessage found, AttributeFilter filter) {
-        MessageView view = MessageView.inList(
-                queue, apis.of(queue), found, found.position().visibleAt());
+        MessageView view =
+                MessageView.inList(queue, apis.of(queue), found, found.message().sentAt());
         return new TriedMessage(
                 view.id(),
                 view.body() == null ? "" : view.body(),

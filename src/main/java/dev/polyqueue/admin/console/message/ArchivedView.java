@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.message;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +26,9 @@ record ArchivedView(Ending outcome, Instant finished, int replays) {
 
     /** Null unless the message is archived. */
     static @Nullable ArchivedView of(FoundMessage found) {
-        return found.outcome() == null
-                ? null
-                : new ArchivedView(
-                        Ending.valueOf(found.outcome().name()),
-                        Instant.ofEpochMilli(found.position().visibleAt()),
-                        found.position().replays());
+        return found.outcome() != null && found.position() instanceof Archived at
+                ? new ArchivedView(
+                        Ending.valueOf(found.outcome().name()), Instant.ofEpochMilli(at.finishedAt()), at.replays())
+                : null;
     }
 }

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
@@ -15,6 +16,7 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,9 @@ class DeadLetterCountService {
     DeadLetterCounts count(
             QueueReference reference, @Nullable String group, @Nullable String by, @Nullable String after) {
         MessagePosition start = MessageKeys.parseCursor(after);
+        if (start instanceof Archived) {
+            throw new InvalidRequestException("after must come from an earlier response, but is " + after);
+        }
         Queue queue = catalog.find(reference);
         SearchCriteria all = ConsoleMessageFilter.of(Map.of(), apis.of(queue))
                 .withOrder(SearchOrder.NEWEST_FIRST, false)

@@ -1,13 +1,15 @@
 package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.StringUtils;
 
 /**
  * Converts between the position of a message and its {@code key} in requests and responses:
@@ -26,17 +28,19 @@ public final class MessageKeys {
     private MessageKeys() {}
 
     public static String format(MessagePosition position) {
-        String receive = position.lastReceive() == MessagePosition.NO_RECEIVE ? "" : position.lastReceive() + "r";
-        String key = receive + position.bucket() + "." + position.visibleAt() + "." + position.id();
-        if (position.archived()) {
-            return "a" + key + "." + position.sequence() + "." + position.originId();
-        }
-        return position.messageGroup().isEmpty()
-                ? key
-                : key + "." + position.sequence() + "."
-                        + Base64.getUrlEncoder()
-                                .withoutPadding()
-                                .encodeToString(position.messageGroup().getBytes(StandardCharsets.UTF_8));
+        return switch (position) {
+            case Archived(int replays, long finishedAt, long id, long sequence, long originId) ->
+                "a" + replays + "." + finishedAt + "." + id + "." + sequence + "." + originId;
+            case Queued(int bucket, long visibleAt, long id, long sequence, String group, long lastReceive) -> {
+                String receive = lastReceive == MessagePosition.NO_RECEIVE ? "" : lastReceive + "r";
+                String key = receive + bucket + "." + visibleAt + "." + id;
+                byte[] name = group.getBytes(StandardCharsets.UTF_8);
+                yield group.isEmpty()
+                        ? key
+                        : key + "." + sequence + "."
+                                + Base64.getUrlEncoder().withoutPadding().encodeToString(name);
+            }
+        };
     }
 
     /** @throws InvalidRequestException if the key is malformed */
@@ -54,20 +58,18 @@ public final class MessageKeys {
         Matcher parts = (archived ? ARCHIVED : KEY).matcher(key);
         if (parts.matches()) {
             try {
-                String last = parts.group(6);
+                int first = Integer.parseInt(parts.group(2));
+                long time = Long.parseLong(parts.group(3));
+                long id = Long.parseLong(parts.group(4));
+                long sequence = parts.group(5) == null ? 0 : Long.parseLong(parts.group(5));
+                String last = Objects.toString(parts.group(6), "");
+                if (archived) {
+                    return new Archived(first, time, id, sequence, Long.parseLong(last));
+                }
+                String group = new String(Base64.getUrlDecoder().decode(last), StandardCharsets.UTF_8);
                 String receive = parts.group("receive");
-                return new MessagePosition(
-                        Integer.parseInt(parts.group(2)),
-                        Long.parseLong(parts.group(3)),
-                        Long.parseLong(parts.group(4)),
-                        parts.group(5) == null ? 0 : Long.parseLong(parts.group(5)),
-                        last == null
-                                ? ""
-                                : archived
-                                        ? Long.toString(Long.parseLong(last))
-                                        : new String(Base64.getUrlDecoder().decode(last), StandardCharsets.UTF_8),
-                        archived,
-                        StringUtils.hasLength(receive) ? Long.parseLong(receive) : MessagePosition.NO_RECEIVE);
+                long lastReceive = receive == null ? MessagePosition.NO_RECEIVE : Long.parseLong(receive);
+                return new Queued(first, time, id, sequence, group, lastReceive);
             } catch (IllegalArgumentException _) {
                 // refused below
             }

@@ -12,6 +12,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.ReplayOrigin;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
@@ -330,9 +331,7 @@ public record MessageView(
                 text == null ? true : null,
                 found.size(),
                 Instant.ofEpochMilli(message.sentAt()),
-                found.position().archived()
-                        ? null
-                        : Instant.ofEpochMilli(found.position().visibleAt()),
+                found.position() instanceof Queued queued ? Instant.ofEpochMilli(queued.visibleAt()) : null,
                 found.receiveCount(),
                 found.firstReceivedAt() == 0 ? null : Instant.ofEpochMilli(found.firstReceivedAt()),
                 queue.hasFifoChannels() ? null : messageGroup(message),

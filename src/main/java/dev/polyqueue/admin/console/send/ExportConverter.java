@@ -5,6 +5,7 @@ import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.aws.Digests;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ final class ExportConverter implements AutoCloseable {
     /** @param now the time on the account's clock */
     ExportedMessage convert(FoundMessage found, long now) {
         String id = api.messageId(found.message().id());
-        long remainingMillis = found.position().visibleAt() - now;
+        long remainingMillis = found.position() instanceof Queued queued ? queued.visibleAt() - now : 0;
         return new ExportedMessage(
                 api.api().name(),
                 MessageView.exported(queue, api, found, now, deduplicationId(found, id)),

@@ -14,7 +14,7 @@ import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SentMessage;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
@@ -145,7 +145,7 @@ class MessageSender {
         }
         return new SendResult(
                 id,
-                queue.id() == request.queue().id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null,
+                queue.id() == request.queue().id() ? MessageKeys.format(Queued.of(message, sent)) : null,
                 true,
                 null,
                 outcomes.size() > 1 ? outcomes : null);

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.ReplayOrigin;
 import dev.polyqueue.engine.message.archive.ArchiveKey;
 import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.message.store.MessageSql;
@@ -71,7 +72,7 @@ class ArchiveSearchRepository {
      * @param after null to begin
      * @param rows the maximum number of rows to look at
      */
-    List<Row> next(Search search, int archiveId, @Nullable MessagePosition after, int rows, int limit) {
+    List<Row> next(Search search, int archiveId, @Nullable Archived after, int rows, int limit) {
         SearchCriteria criteria = search.criteria();
         ArchiveCriteria wanted = criteria.archive();
         Duration period = policy.periodOf(search.queue());
@@ -80,10 +81,10 @@ class ArchiveSearchRepository {
         long from = Math.max(kept, Math.max(wanted.finishedFrom(), criteria.sentFrom()));
         long until = wanted.finishedUntil();
         boolean newestFirst = criteria.order().isNewestFirst();
-        ArchiveKey start = after != null && after.visibleAt() >= from && after.visibleAt() < until
-                ? after.archiveKey()
+        ArchiveKey start = after != null && after.finishedAt() >= from && after.finishedAt() < until
+                ? after.key()
                 : new ArchiveKey(newestFirst ? until : from, Long.MIN_VALUE);
-        if (after != null && (newestFirst ? after.visibleAt() < from : after.visibleAt() >= until)) {
+        if (after != null && (newestFirst ? after.finishedAt() < from : after.finishedAt() >= until)) {
             return List.of();
         }
         StatementSpec select = jdbc.sql(newestFirst ? NEWEST_FIRST : OLDEST_FIRST)
@@ -111,17 +112,10 @@ class ArchiveSearchRepository {
         FoundMessage stored = MessageSearchRepository.found(row);
         Message message = stored.message();
         ReplayOrigin origin = ReplayOrigin.of(message.id(), message.sequence(), message.attributes());
-        MessagePosition position = new MessagePosition(
-                row.getInt("replays"),
-                stored.position().visibleAt(),
-                message.id(),
-                message.messageGroup() == null ? origin.id() : origin.sequence(),
-                Long.toString(origin.id()),
-                true,
-                MessagePosition.NO_RECEIVE);
+        long sequence = message.messageGroup() == null ? origin.id() : origin.sequence();
         return new FoundMessage(
                 message,
-                position,
+                new Archived(row.getInt("replays"), row.getLong("visible_at"), message.id(), sequence, origin.id()),
                 stored.receiveCount(),
                 stored.firstReceivedAt(),
                 stored.size(),

@@ -2,6 +2,8 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchiveOutcome;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.queue.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +36,10 @@ public record FoundMessage(
 
     /** Returns its state at the given time of the queue's account, never {@link MessageState#ANY}. */
     public MessageState state(long now) {
-        if (position.archived()) {
-            return MessageState.ARCHIVED;
-        }
-        return position.visibleAt() <= now
-                ? MessageState.VISIBLE
-                : receiveCount > 0 ? MessageState.IN_FLIGHT : MessageState.DELAYED;
+        return switch (position) {
+            case Archived _ -> MessageState.ARCHIVED;
+            case Queued queued when queued.visibleAt() <= now -> MessageState.VISIBLE;
+            case Queued _ -> receiveCount > 0 ? MessageState.IN_FLIGHT : MessageState.DELAYED;
+        };
     }
 }

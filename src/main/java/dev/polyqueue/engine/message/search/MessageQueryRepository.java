@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.fifo.FifoRow;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
@@ -401,14 +402,13 @@ class MessageQueryRepository {
 
     private static FoundMessage standardMessage(ResultSet columns) throws SQLException {
         DeliveryRow row = DeliveryRow.read(columns, 0);
-        MessagePosition position = MessagePosition.standard(row.bucket(), row.visibleAt(), row.id());
+        Queued position = Queued.standard(row.bucket(), row.visibleAt(), row.id());
         return new FoundMessage(row.message(), position, row.receiveCount(), row.firstReceivedAt(), row.body().length);
     }
 
     private static FoundMessage fifoMessage(ResultSet columns) throws SQLException {
         FifoRow row = FifoRow.read(columns, 0);
-        MessagePosition position = new MessagePosition(
-                Buckets.DEFAULT, columns.getLong("visible_at"), row.id(), row.sequence(), row.messageGroup());
+        Queued position = Queued.fifo(columns.getLong("visible_at"), row.id(), row.sequence(), row.messageGroup());
         return new FoundMessage(row.message(), position, row.receiveCount(), row.firstReceivedAt(), row.body().length);
     }
 

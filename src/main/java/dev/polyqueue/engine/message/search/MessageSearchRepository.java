@@ -7,6 +7,7 @@ import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.Queue;
@@ -344,7 +345,7 @@ class MessageSearchRepository {
      * @param rows the maximum number of rows to look at
      * @return the messages that match and the last one that was looked at; empty at the end of the bucket
      */
-    List<Row> standard(Search search, MessagePosition after, int rows, int limit) {
+    List<Row> standard(Search search, Queued after, int rows, int limit) {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         boolean hidden = state == MessageState.IN_FLIGHT || state == MessageState.DELAYED;
@@ -410,7 +411,7 @@ class MessageSearchRepository {
     }
 
     /** Reads messages of a FIFO queue, see {@link #standard}. */
-    List<Row> fifo(Search search, MessagePosition after, int rows, int limit) {
+    List<Row> fifo(Search search, Queued after, int rows, int limit) {
         String only = search.criteria.messageGroup();
         boolean skips = after.messageGroup().compareTo(only) < 0;
         StatementSpec select = jdbc.sql(FIFO)
@@ -508,7 +509,7 @@ class MessageSearchRepository {
     }
 
     /** Finds a message, with its whole body or without. */
-    Optional<FoundMessage> find(Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
+    Optional<FoundMessage> find(Queue queue, int consumerGroupId, Queued position, boolean withBody) {
         if (queue.isFifo()) {
             return jdbc.sql(FIND_FIFO)
                     .param("withBody", withBody)
@@ -524,29 +525,27 @@ class MessageSearchRepository {
         if (unmoved.isPresent()) {
             return unmoved;
         }
-        Optional<MessagePosition> moved = position(queue, consumerGroupId, List.of(position.id()));
+        Optional<Queued> moved = position(queue, consumerGroupId, List.of(position.id()));
         return moved.isEmpty() ? Optional.empty() : findAt(queue, consumerGroupId, moved.get(), withBody);
     }
 
-    private Optional<MessagePosition> position(Queue queue, int consumerGroupId, List<Long> ids) {
+    private Optional<Queued> position(Queue queue, int consumerGroupId, List<Long> ids) {
         return jdbc.sql(FIND_POSITION)
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("ids", longs(ids, Long::longValue))
-                .query((row, _) ->
-                        MessagePosition.standard(row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id")))
+                .query((row, _) -> Queued.standard(row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id")))
                 .optional();
     }
 
     /** Finds the message with one of the given IDs. In a FIFO queue it can miss one, see {@link #FIND_SEQUENCE}. */
     Optional<FoundMessage> findById(Queue queue, int consumerGroupId, List<Long> ids) {
-        Optional<MessagePosition> position = queue.isFifo()
+        Optional<Queued> position = queue.isFifo()
                 ? jdbc.sql(queue.hasFifoChannels() ? FIND_IN_CHANNELS : FIND_SEQUENCE)
                         .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))
-                        .query((row, _) ->
-                                new MessagePosition(0, 0, 0, row.getLong("sequence"), row.getString("message_group")))
+                        .query((row, _) -> Queued.fifo(0, 0, row.getLong("sequence"), row.getString("message_group")))
                         .optional()
                 : position(queue, consumerGroupId, ids);
         return position.isEmpty()
@@ -555,8 +554,7 @@ class MessageSearchRepository {
                         .filter(found -> ids.contains(found.message().id()));
     }
 
-    private Optional<FoundMessage> findAt(
-            Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
+    private Optional<FoundMessage> findAt(Queue queue, int consumerGroupId, Queued position, boolean withBody) {
         return jdbc.sql(FIND)
                 .param("withBody", withBody)
                 .param("maxMessageBytes", maxMessageBytes)
@@ -589,9 +587,8 @@ class MessageSearchRepository {
                 row.getString("source"),
                 Attempts.stored(row.getBytes("attempts")));
         int receiveCount = row.getInt("receive_count");
-        MessagePosition position = new MessagePosition(
-                        bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""))
-                .withLastReceive(MessagePosition.lastReceive(receiveCount, message.attempts()));
+        long lastReceive = Queued.lastReceive(receiveCount, message.attempts());
+        Queued position = new Queued(bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""), lastReceive);
         return new FoundMessage(
                 message, position, receiveCount, row.getLong("first_received_at"), row.getLong("body_bytes"));
     }

@@ -1,6 +1,8 @@
 package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -65,7 +67,7 @@ public class MessageSearchService {
     /**
      * Reads the next messages.
      *
-     * @param after the end of the previous step, or null to begin
+     * @param after the end of the previous step with the same criteria, or null to begin
      */
     public SearchPage next(
             Queue queue,
@@ -86,7 +88,7 @@ public class MessageSearchService {
             long now) {
         if (criteria.state() == MessageState.ARCHIVED) {
             Search all = new Search(queue, consumerGroup.id(), criteria, now, Long.MIN_VALUE);
-            return page(archive.next(all, consumerGroup.archiveId(), after, MAX_ROWS, limit));
+            return page(archive.next(all, consumerGroup.archiveId(), (Archived) after, MAX_ROWS, limit));
         }
         long sentAfter = criteria.state() == MessageState.ANY ? hiddenUntil(queue, now) : queue.expiredUntil(now);
         if (!criteria.ids().isEmpty() && after == null) {
@@ -98,13 +100,14 @@ public class MessageSearchService {
             }
         }
         Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);
+        Queued from = (Queued) after;
         if (queue.isFifo()) {
-            return fifo(search, after, limit);
+            return fifo(search, from, limit);
         }
-        boolean isById = after == null
+        boolean isById = from == null
                 ? criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
-                : after.isById();
-        return isById ? byId(search, after, limit) : standard(search, after, limit);
+                : from.isById();
+        return isById ? byId(search, from, limit) : standard(search, from, limit);
     }
 
     /**
@@ -115,8 +118,8 @@ public class MessageSearchService {
         return policy.periodOf(queue).isZero() ? queue.expiredUntil(now) : Long.MIN_VALUE;
     }
 
-    private SearchPage fifo(Search search, @Nullable MessagePosition after, int limit) {
-        MessagePosition start = after == null ? new MessagePosition(0, 0, 0, Long.MIN_VALUE, "") : after;
+    private SearchPage fifo(Search search, @Nullable Queued after, int limit) {
+        Queued start = after == null ? Queued.fifo(0, 0, Long.MIN_VALUE, "") : after;
         return page(repository.fifo(search, start, MAX_ROWS, limit));
     }
 
@@ -128,7 +131,7 @@ public class MessageSearchService {
         return new SearchPage(matching(rows), last.found().position(), last.number());
     }
 
-    private SearchPage byId(Search search, @Nullable MessagePosition after, int limit) {
+    private SearchPage byId(Search search, @Nullable Queued after, int limit) {
         long id = after != null ? after.id() : search.criteria().order().isNewestFirst() ? Long.MAX_VALUE : 0;
         List<Row> rows = repository.byId(search, id, MAX_ROWS, limit);
         if (rows.isEmpty()) {
@@ -137,17 +140,17 @@ public class MessageSearchService {
         Row last = rows.getLast();
         long lastId = last.found().position().id();
         boolean hasMore = repository.hasAfter(search, lastId);
-        return new SearchPage(matching(rows), hasMore ? MessagePosition.afterId(lastId) : null, last.number(), true);
+        return new SearchPage(matching(rows), hasMore ? Queued.afterId(lastId) : null, last.number(), true);
     }
 
-    private SearchPage standard(Search search, @Nullable MessagePosition after, int limit) {
+    private SearchPage standard(Search search, @Nullable Queued after, int limit) {
         SearchOrder order = search.criteria().order();
         boolean descending = order.isNewestFirst() || order == SearchOrder.AT_LEAST_ONCE;
         List<FoundMessage> found = new ArrayList<>();
         int read = 0;
         int buckets = 0; // counted so that a step also ends if there are many
         long bytes = 0;
-        MessagePosition position = after;
+        Queued position = after;
         while (found.size() < limit && read + buckets < MAX_ROWS && bytes < MAX_PAGE_BYTES) {
             List<Row> rows = position == null
                     ? List.of()
@@ -160,7 +163,7 @@ public class MessageSearchService {
                     return new SearchPage(found, null, read);
                 }
                 long start = order.isNewestFirst() ? Long.MAX_VALUE : Long.MIN_VALUE;
-                position = MessagePosition.standard(next.get(), start, 0);
+                position = Queued.standard(next.get(), start, 0);
                 buckets++;
             } else {
                 for (FoundMessage each : matching(rows)) {
@@ -170,7 +173,7 @@ public class MessageSearchService {
                 }
                 Row last = rows.getLast();
                 read += last.number();
-                position = last.found().position();
+                position = (Queued) last.found().position();
             }
         }
         return new SearchPage(found, position, read);
@@ -187,9 +190,10 @@ public class MessageSearchService {
      */
     public Optional<FoundMessage> find(
             Queue queue, ConsumerGroup consumerGroup, MessagePosition position, boolean withBody) {
-        return position.archived()
-                ? archive.find(queue, consumerGroup.archiveId(), position.archiveKey(), withBody)
-                : repository.find(queue, consumerGroup.id(), position, withBody);
+        return switch (position) {
+            case Archived archived -> archive.find(queue, consumerGroup.archiveId(), archived.key(), withBody);
+            case Queued queued -> repository.find(queue, consumerGroup.id(), queued, withBody);
+        };
     }
 
     /**

@@ -5,6 +5,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.message.store.MessageSql;
@@ -52,7 +54,7 @@ class RereadRepository {
 
     private static final String ARCHIVED = step("""
             SELECT wanted.ordinal, found.finished_at AS visible_at, found.*
-            FROM unnest(:visibleAt::int8[], :id::int8[]) WITH ORDINALITY AS wanted(finished_at, id, ordinal)
+            FROM unnest(:finishedAt::int8[], :id::int8[]) WITH ORDINALITY AS wanted(finished_at, id, ordinal)
             CROSS JOIN LATERAL (
               SELECT * FROM archived_message
               WHERE queue_id = :queueId AND archive_id = :archiveId
@@ -83,16 +85,8 @@ class RereadRepository {
             long sentAfter) {
         boolean archived = wanted.getFirst().archived();
         Search all = new Search(queue, group.id(), everything(withBodies), now, archived ? Long.MIN_VALUE : sentAfter);
-        StatementSpec select = QueuePartition.of(queue.id(), wanted)
-                .sql(jdbc, archived ? ARCHIVED : queue.isFifo() ? FIFO : STANDARD)
-                .param("queueIds", longs(wanted, _ -> queue.id()))
-                .param("consumerGroupIds", ints(wanted, _ -> group.id()))
-                .param("archiveId", group.archiveId())
-                .param("bucket", ints(wanted, MessagePosition::bucket))
-                .param("visibleAt", longs(wanted, MessagePosition::visibleAt))
-                .param("id", longs(wanted, MessagePosition::id))
-                .param("messageGroup", texts(wanted, MessagePosition::messageGroup))
-                .param("sequence", longs(wanted, MessagePosition::sequence));
+        StatementSpec select =
+                archived ? inArchive(queue, group, Archived.all(wanted)) : inQueue(queue, group, Queued.all(wanted));
         List<Integer> ordinals = new ArrayList<>();
         List<Row> rows = messages.read(select, all, wanted.size(), wanted.size(), (row, number) -> {
             ordinals.add(row.getInt("ordinal"));
@@ -107,6 +101,26 @@ class RereadRepository {
             }
         }
         return new Reread(unreceived, rows.isEmpty() ? wanted.size() : ordinals.getLast());
+    }
+
+    private StatementSpec inArchive(Queue queue, ConsumerGroup group, List<Archived> wanted) {
+        return QueuePartition.of(queue.id(), wanted)
+                .sql(jdbc, ARCHIVED)
+                .param("archiveId", group.archiveId())
+                .param("finishedAt", longs(wanted, Archived::finishedAt))
+                .param("id", longs(wanted, Archived::id));
+    }
+
+    private StatementSpec inQueue(Queue queue, ConsumerGroup group, List<Queued> wanted) {
+        return QueuePartition.of(queue.id(), wanted)
+                .sql(jdbc, queue.isFifo() ? FIFO : STANDARD)
+                .param("queueIds", longs(wanted, _ -> queue.id()))
+                .param("consumerGroupIds", ints(wanted, _ -> group.id()))
+                .param("bucket", ints(wanted, Queued::bucket))
+                .param("visibleAt", longs(wanted, Queued::visibleAt))
+                .param("id", longs(wanted, Queued::id))
+                .param("messageGroup", texts(wanted, Queued::messageGroup))
+                .param("sequence", longs(wanted, Queued::sequence));
     }
 
     private static SearchCriteria everything(boolean withBodies) {

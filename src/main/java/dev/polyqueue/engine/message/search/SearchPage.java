@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,6 @@ public record SearchPage(
 
     /** Returns the position to continue from if the caller uses the page only up to the given message. */
     public MessagePosition endAt(FoundMessage last) {
-        return isById ? MessagePosition.afterId(last.position().id()) : last.position();
+        return isById ? Queued.afterId(last.position().id()) : last.position();
     }
 }

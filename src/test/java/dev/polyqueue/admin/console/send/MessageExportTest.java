@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
-import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import java.io.UncheckedIOException;
@@ -89,6 +89,6 @@ class MessageExportTest {
     private static FoundMessage message(long id, long order) {
         Attributes attributes = new Attributes(List.of(), Map.of("MessageDeduplicationId", "order " + order));
         Message message = new Message(id, new byte[0], attributes, 1, 0, null, "Ada", id, null, Attempts.NONE);
-        return new FoundMessage(message, new MessagePosition(0, 1, id, id, "Ada"), 0, 0, 0);
+        return new FoundMessage(message, Queued.fifo(1, id, id, "Ada"), 0, 0, 0);
     }
 }

@@ -9,6 +9,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,7 @@ class MessageScanServiceTest {
     private boolean scanTwoSteps(MessageState state, Duration limit) {
         MessageSearchService search = mock();
         when(search.next(any(), any(), any(), any(), anyInt(), anyLong()))
-                .thenReturn(new SearchPage(List.of(), MessagePosition.afterId(1), 1))
+                .thenReturn(new SearchPage(List.of(), Queued.afterId(1), 1))
                 .thenReturn(new SearchPage(List.of(), null, 0));
         SearchCriteria criteria = mock();
         when(criteria.state()).thenReturn(state);
