@@ -29,7 +29,7 @@ final class EngineSql {
     private static final Pattern STATEMENT =
             Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b((?!.*\\?)|.*\\b" + DISTRIBUTED_TABLE + ")");
 
-    /** Each statement's text, by a name such as {@code DeliveryRepository.CLAIM}. */
+    /** Each statement's text, by a name such as {@code ClaimRepository.CLAIM}. */
     static final Map<String, String> STATEMENTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.polyqueue.engine").stream()
                     .filter(type -> !type.isEquivalentTo(ShardRunner.class)) // reads the catalog of Citus

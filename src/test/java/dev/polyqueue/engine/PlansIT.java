@@ -90,9 +90,9 @@ class PlansIT {
     /** The index and the columns by which each hot statement finds its rows. */
     private static final Map<String, List<String>> HOT = Map.ofEntries(
             Map.entry(
-                    "DeliveryRepository.LOCK_VISIBLE",
+                    "ClaimRepository.LOCK_VISIBLE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >=")),
-            Map.entry("DeliveryRepository.VISIBLE_CHANNELS", List.of("delivery_pkey", "consumer_group_id = bucket >")),
+            Map.entry("ClaimRepository.VISIBLE_CHANNELS", List.of("delivery_pkey", "consumer_group_id = bucket >")),
             Map.entry(
                     "MessageQueryRepository.ONE_CHANNEL",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
@@ -215,7 +215,7 @@ class PlansIT {
                     "ReceiveAttemptRepository.READ",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
-                    "DeliveryRepository.CLAIM",
+                    "ClaimRepository.CLAIM",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
                     "MovableMessageRepository.REMOVE",
@@ -360,7 +360,7 @@ class PlansIT {
 
     @Test
     void releasedDeliveriesAreFoundWithoutReadingTheBacklog() throws Exception {
-        assertThat(plan("DeliveryRepository.LOCK_VISIBLE"))
+        assertThat(plan("ClaimRepository.LOCK_VISIBLE"))
                 .containsPattern("using delivery_released on .*\\n\\s*Index Cond: .*consumer_group_id.*bucket =");
     }
 
@@ -412,7 +412,7 @@ class PlansIT {
                 SELECT 1, 1, 7 + n % 2, 9000 + n, n, 1000 FROM generate_series(1, 100000) AS n
                 UNION ALL SELECT 1, 1, 9, 1000, 0, 1000
                 """);
-        String text = STATEMENTS.get("DeliveryRepository.VISIBLE_CHANNELS");
+        String text = STATEMENTS.get("ClaimRepository.VISIBLE_CHANNELS");
 
         try (Connection connection = connect(database.url(), database.user(), database.password())) {
             JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));

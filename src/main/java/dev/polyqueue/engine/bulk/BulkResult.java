@@ -3,8 +3,8 @@ package dev.polyqueue.engine.bulk;
 /**
  * The outcome of a bulk action, in numbers of messages.
  *
- * @param skipped messages that were left alone for any reason but the next
- * @param withoutSource dead letters that have no queue to return to
+ * @param skipped messages that were left alone, for example because they were received after being selected
+ * @param withoutSource dead letters that have no queue to return to, which do not count as {@code skipped}
  */
 public record BulkResult(long done, long skipped, long withoutSource) {
 

@@ -6,7 +6,7 @@ import org.springframework.util.Assert;
 
 /**
  * Turns a statement that deletes messages into one that also archives them. The original must delete them in a
- * {@code WITH} query named {@code gone}, which returns whole rows, and begin its result with <code>${finalSelect}</code>.
+ * {@code WITH} query named {@code gone}, which returns whole rows, and end with a <code>${finalSelect}</code>.
  * {@link Archiving} chooses between the two, so queues without an archive pay nothing.
  */
 public final class ArchiveSql {

@@ -7,10 +7,7 @@ import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.Release;
-import dev.polyqueue.engine.message.TimeoutGuard;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.DeliveryStore;
@@ -57,7 +54,7 @@ final class WaitList {
     private static final int MAX_MESSAGES_PER_CLAIM = 256;
     private static final long IDLE_MILLIS = 60_000;
 
-    /** Keeps what {@link #guard} has learned for a consumer that polls rarely, and has got nothing so far. */
+    /** Keeps what {@link Handover#guard} has learned for a consumer that polls rarely, and has got nothing so far. */
     private static final long IDLE_AFTER_LATE_CLAIM_MILLIS = 86_400_000;
 
     /** How long a receive may run beyond its wait time. SDKs allow more than this beyond the longest long poll. */
@@ -82,7 +79,12 @@ final class WaitList {
      * @param channel null for any channel
      * @param onlyNew see {@link Receive#onlyNew}
      */
-    record Key(String consumerGroup, @Nullable Channel channel, boolean onlyNew) {}
+    record Key(String consumerGroup, @Nullable Channel channel, boolean onlyNew) {
+
+        ConsumerGroup consumerGroupIn(Queue queue) {
+            return queue.consumerGroup(consumerGroup).orElseThrow();
+        }
+    }
 
     /** What all wait lists of a server work with. */
     record Context(
@@ -111,12 +113,12 @@ final class WaitList {
      * @param realStart the same moment in real time
      * @param visibleSince see {@link ClaimRequest#visibleSince}
      */
-    private record Claim(List<Receiver> receivers, long tick, long startedAt, long realStart, long visibleSince) {}
+    record Claim(List<Receiver> receivers, long tick, long startedAt, long realStart, long visibleSince) {}
 
     /**
      * A caller of {@link #serve}, which waits for the receivers that were due at a tick.
      *
-     * @param passed completes with {@link #handedOut} when they need no more claims
+     * @param passed completes with {@link Handover#handedOut} when they need no more claims
      */
     private record Barrier(long tick, CompletableFuture<CompletableFuture<?>> passed) {}
 
@@ -126,14 +128,12 @@ final class WaitList {
     private final Clock realClock;
     private final AlarmScheduler.Alarm wakeAlarm;
     private final AlarmScheduler.Alarm deadlineAlarm;
+    private final Handover handover;
 
     private final Set<Receiver> receivers = new LinkedHashSet<>();
     private final List<Barrier> barriers = new ArrayList<>(0);
     private volatile Queue queue;
     private @Nullable Claim claim;
-
-    /** Completes when the receivers that have left the list to wait for a confirmation have their answers. */
-    private CompletableFuture<?> handedOut = CompletableFuture.completedFuture(null);
 
     private long ticks;
     private long lastWakeUp;
@@ -145,8 +145,6 @@ final class WaitList {
     /** Whether {@link #wakeAlarm} is known to be set for the next hidden message. */
     private boolean lookedAhead;
 
-    /** Shared by all receivers, because one may be overdue before its third claim. Only the running claim uses it. */
-    private final TimeoutGuard guard = new TimeoutGuard();
     /** Whether the latest claim that found messages was late. */
     private boolean wasLate;
 
@@ -161,6 +159,7 @@ final class WaitList {
         this.realClock = context.clocks.service();
         this.wakeAlarm = context.alarms.create(clock, this::wake);
         this.deadlineAlarm = context.alarms.create(realClock, this::endExpiredWaits);
+        this.handover = new Handover(key, context, this::queue, clock);
     }
 
     // Becoming due
@@ -233,7 +232,7 @@ final class WaitList {
                 return; // its end calls this method again
             }
             passed = remove(barriers, this::isPassed);
-            answered = handedOut;
+            answered = handover.handedOut();
             start = receivers.stream().anyMatch(this::isDue);
             claim = start ? new Claim(List.of(), ticks, clock.now(), realClock.now(), NEVER) : null;
         }
@@ -242,7 +241,11 @@ final class WaitList {
             Queue from = queue;
             CompletableFuture<ClaimResult> result = context.isPaused.test(from.account())
                     ? CompletableFuture.completedFuture(ClaimResult.empty(beginClaim()))
-                    : context.deliveryStore.claim(from, consumerGroup(from), this::beginClaim, this::report);
+                    : context.deliveryStore.claim(
+                            from,
+                            key.consumerGroupIn(from),
+                            this::beginClaim,
+                            claimed -> handover.report(currentClaim(), claimed));
             failures.watch(result.whenComplete(this::endClaim), "Cannot claim messages");
         }
     }
@@ -275,7 +278,7 @@ final class WaitList {
                 }
             }
             from = queue;
-            pausedUntil = from.pausedUntil(consumerGroup(from));
+            pausedUntil = from.pausedUntil(key.consumerGroupIn(from));
             paused = pausedUntil > clock.now();
             // The database decides about a pause. A claim that it refuses still raises the watermarks past the backlog
             since = paused ? 0 : Math.min(visibleSince, currentClaim().visibleSince);
@@ -290,7 +293,7 @@ final class WaitList {
             return null;
         }
         Receiver first = chosen.getFirst();
-        ConsumerGroup consumerGroup = consumerGroup(from);
+        ConsumerGroup consumerGroup = key.consumerGroupIn(from);
         return new ClaimRequest(
                 from,
                 consumerGroup,
@@ -301,7 +304,7 @@ final class WaitList {
                         .map(receiver -> receiver.request.caller().name())
                         .toList(),
                 first.request.maxBytes(),
-                guard.timeoutMillis(first.request.visibilityTimeoutMillis()),
+                handover.guard.timeoutMillis(first.request.visibilityTimeoutMillis()),
                 since,
                 ClaimRequest.ANY_RECEIVES);
     }
@@ -315,21 +318,6 @@ final class WaitList {
         return receiver.answer.isDone()
                 || (receiver.tried || hasSlept(receiver))
                         && !receiver.request.caller().isConnected();
-    }
-
-    /** Reports the deliveries that are in time to observers. Called in commit order, before the claim ends. */
-    private void report(ClaimResult result) {
-        Claim committed = currentClaim();
-        List<List<Delivery>> deliveries = result.deliveriesByReceiver();
-        for (int i = 0; i < deliveries.size(); i++) {
-            if (!deliveries.get(i).isEmpty()) {
-                Receiver receiver = committed.receivers.get(i);
-                receiver.unreported = isLate(committed, receiver, deliveries.get(i));
-                if (!receiver.unreported) {
-                    context.observer.received(receiver.request, deliveries.get(i));
-                }
-            }
-        }
     }
 
     /** Answers the receivers that are finished. Only then can the next claim start, or a barrier be passed. */
@@ -360,7 +348,7 @@ final class WaitList {
         List<List<Delivery>> deliveries = result.deliveriesByReceiver();
         OptionalLong lost = deliveries.stream()
                 .filter(each -> !each.isEmpty())
-                .mapToLong(each -> lostMillis(ended, each))
+                .mapToLong(each -> handover.lostMillis(ended, each))
                 .max();
         boolean allAnswered = true;
         for (int i = 0; i < deliveries.size(); i++) {
@@ -369,7 +357,7 @@ final class WaitList {
             }
         }
         if (lost.isPresent()) {
-            guard.recordLoss(lost.getAsLong());
+            handover.guard.recordLoss(lost.getAsLong());
             wasLate = !allAnswered;
         }
         if (allAnswered && deliveries.stream().anyMatch(List::isEmpty)) {
@@ -391,9 +379,9 @@ final class WaitList {
      * @return false if the receiver needs another claim
      */
     private boolean answer(Claim ended, Receiver receiver, List<Delivery> deliveries) {
-        dismissIfGivenUp(receiver, deliveries);
-        if (!receiver.answer.isDone() && (receiver.unreported || isLate(ended, receiver, deliveries))) {
-            markWakeUp(release(receiver, deliveries));
+        Handover.dismissIfGivenUp(receiver, deliveries);
+        if (!receiver.answer.isDone() && (receiver.unreported || handover.isLate(ended, receiver, deliveries))) {
+            markWakeUp(handover.release(receiver, deliveries));
             return false;
         }
         synchronized (this) {
@@ -401,76 +389,8 @@ final class WaitList {
             deliveredCount += deliveries.size();
         }
         wakeAlarm.setNoLaterThan(deliveries.getFirst().receipt().visibleAt());
-        if (receiver.answer.isDone() || receiver.request.isRemembered()) {
-            handOut(receiver, deliveries);
-        } else {
-            confirmAndHandOut(ended, receiver, deliveries);
-        }
+        handover.complete(ended, receiver, deliveries);
         return true;
-    }
-
-    /** The next claim does not wait for a confirmation, so that both can share a commit. */
-    private void confirmAndHandOut(Claim ended, Receiver receiver, List<Delivery> deliveries) {
-        long spare = guard.spareMillis(receiver.request.visibilityTimeoutMillis(), lostMillis(ended, deliveries));
-        CompletableFuture<?> confirmed = context.messageStore.confirm(queue, deliveries, spare);
-        if (confirmed.isDone()) {
-            handOut(receiver, deliveries);
-            return;
-        }
-        CompletableFuture<?> answered = confirmed.thenRun(() -> {
-            dismissIfGivenUp(receiver, deliveries);
-            handOut(receiver, deliveries);
-        });
-        failures.watch(answered, "Cannot respond to a receiver");
-        synchronized (this) {
-            handedOut = CompletableFuture.allOf(handedOut, answered.exceptionally(_ -> null));
-        }
-    }
-
-    private static void dismissIfGivenUp(Receiver receiver, List<Delivery> deliveries) {
-        if (!deliveries.getFirst().alwaysCounts() && receiver.request.caller().hasGivenUp()) {
-            receiver.answer.complete(List.of());
-        }
-    }
-
-    private void handOut(Receiver receiver, List<Delivery> deliveries) {
-        if (!receiver.answer.complete(deliveries)) {
-            release(receiver, deliveries);
-        }
-    }
-
-    private boolean isLate(Claim from, Receiver receiver, List<Delivery> deliveries) {
-        return guard.isLate(receiver.request.visibilityTimeoutMillis(), lostMillis(from, deliveries));
-    }
-
-    /** How much of their visibility timeout a claim has taken. Moving a clock takes none, nor does a fault's delay. */
-    private long lostMillis(Claim from, List<Delivery> deliveries) {
-        Delivery first = deliveries.getFirst();
-        return first.alwaysCounts()
-                ? 0
-                : Math.min(
-                        realClock.now() - from.realStart,
-                        clock.now() - first.receipt().receivedAt());
-    }
-
-    /** Makes messages visible again, before this list's next claim. Returns the earliest time they can return to. */
-    private long release(Receiver receiver, List<Delivery> deliveries) {
-        Release release = Release.of(deliveries, ReceiptRule.IN_FLIGHT, true);
-        boolean reported = !receiver.unreported;
-        Queue from = queue;
-        long since = release.changes().stream()
-                .mapToLong(change -> change.releasedTo(from, clock.now()))
-                .min()
-                .orElseThrow();
-        CompletableFuture<?> released = context.deliveryStore
-                .changeVisibility(from, release.changes(), release.rule(), settled -> {
-                    if (reported) {
-                        context.observer.visibilityChanged(from, release.changes(), settled);
-                    }
-                })
-                .thenRun(() -> context.waker.wake(from, consumerGroup(from), since));
-        failures.watch(released, "Cannot make undelivered messages visible again");
-        return since;
     }
 
     /**
@@ -526,7 +446,7 @@ final class WaitList {
     /** The span in which to look for messages of this list, in epoch milliseconds on the account's clock. */
     VisibilityWindow window(long after, long until) {
         Queue from = queue;
-        return new VisibilityWindow(from, consumerGroup(from).id(), key.channel, after, until);
+        return new VisibilityWindow(from, key.consumerGroupIn(from).id(), key.channel, after, until);
     }
 
     /**
@@ -626,10 +546,6 @@ final class WaitList {
         return receivers.isEmpty()
                 && claim == null
                 && realClock.now() - lastArrivalAt >= (wasLate ? IDLE_AFTER_LATE_CLAIM_MILLIS : IDLE_MILLIS);
-    }
-
-    private ConsumerGroup consumerGroup(Queue from) {
-        return from.consumerGroup(key.consumerGroup).orElseThrow();
     }
 
     private synchronized Claim currentClaim() {

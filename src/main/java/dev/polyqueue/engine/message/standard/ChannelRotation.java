@@ -30,7 +30,7 @@ final class ChannelRotation {
      */
     record Turn(List<Integer> buckets, boolean partial) {}
 
-    private final DeliveryRepository deliveries;
+    private final ClaimRepository claims;
 
     /** The last bucket of each consumer group's latest turn. Any value is correct, so none can be outdated. */
     private final Cache<Integer, Integer> lastBuckets = Caffeine.newBuilder()
@@ -38,8 +38,8 @@ final class ChannelRotation {
             .executor(Runnable::run)
             .build();
 
-    ChannelRotation(DeliveryRepository deliveries) {
-        this.deliveries = deliveries;
+    ChannelRotation(ClaimRepository claims) {
+        this.claims = claims;
     }
 
     /** Returns the next turn for each request, by identity. */
@@ -52,7 +52,7 @@ final class ChannelRotation {
                         CHOICES + request.limits().length - 1)) // each receiver may empty a channel
                 .toList();
         Map<ClaimRequest, Turn> turns = new IdentityHashMap<>();
-        deliveries.visibleChannels(searches).forEach((search, found) -> {
+        claims.visibleChannels(searches).forEach((search, found) -> {
             List<Integer> buckets = withDefault(search, found);
             lastBuckets.put(search.consumerGroupId(), buckets.getLast());
             turns.put(search.request(), new Turn(buckets, found.size() == search.limit()));
@@ -65,8 +65,7 @@ final class ChannelRotation {
         ChannelSearch search = new ChannelSearch(request, now, Buckets.DEFAULT, Integer.MAX_VALUE);
         return withDefault(
                 search,
-                Objects.requireNonNull(
-                        deliveries.visibleChannels(List.of(search)).get(search)));
+                Objects.requireNonNull(claims.visibleChannels(List.of(search)).get(search)));
     }
 
     private static List<Integer> withDefault(ChannelSearch search, List<Integer> found) {

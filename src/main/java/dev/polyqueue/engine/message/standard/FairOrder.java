@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.FairQueueRepository.Found;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;

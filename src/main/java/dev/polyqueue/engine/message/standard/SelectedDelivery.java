@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message.standard;
 import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.DeliveryAttempt;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 
 /**

@@ -9,8 +9,8 @@ import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.deadletter.ExhaustedMessage;
 import dev.polyqueue.engine.message.deadletter.LockResult;
 import dev.polyqueue.engine.message.standard.ChannelRotation.Turn;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.Claimed;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
@@ -50,7 +50,7 @@ final class StandardClaim {
     private static final List<Integer> PRIORITY_BUCKETS =
             IntStream.rangeClosed(Buckets.DEFAULT, Buckets.MAX_PRIORITY).boxed().toList();
 
-    private final DeliveryRepository deliveries;
+    private final ClaimRepository claims;
     private final FairQueueScheduler fairScheduler;
     private final WatermarkCache watermarks;
     private final DeadLetterSink deadLetters;
@@ -82,7 +82,7 @@ final class StandardClaim {
 
     /** @param turn null unless the request {@link #takesAnyChannel} */
     StandardClaim(
-            DeliveryRepository deliveries,
+            ClaimRepository claims,
             FairQueueScheduler fairScheduler,
             WatermarkCache watermarks,
             DeadLetterSink deadLetters,
@@ -91,7 +91,7 @@ final class StandardClaim {
             @Nullable Turn turn,
             long now,
             ClaimBudget budget) {
-        this.deliveries = deliveries;
+        this.claims = claims;
         this.fairScheduler = fairScheduler;
         this.watermarks = watermarks;
         this.deadLetters = deadLetters;
@@ -261,7 +261,7 @@ final class StandardClaim {
     }
 
     private List<LockedDelivery> lock(BucketSearch search) {
-        return Objects.requireNonNull(deliveries.lockVisible(List.of(search)).get(search));
+        return Objects.requireNonNull(claims.lockVisible(List.of(search)).get(search));
     }
 
     private void recordWatermarks(List<Scan> scans, List<LockedDelivery> locked, int limit) {
@@ -284,7 +284,7 @@ final class StandardClaim {
 
     /** Deletes the expired messages of a plan whose dead letters have moved, and returns the deliveries to claim. */
     private List<LockedDelivery> carryOut(Plan plan) {
-        deliveries.expire(request, plan.expired, now);
+        claims.expire(request, plan.expired, now);
         plan.expired.forEach(key -> expired.add(key.id()));
         deadLettered += plan.exhausted.size();
         bytes += plan.selectedBytes;

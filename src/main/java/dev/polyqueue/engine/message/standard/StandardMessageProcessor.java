@@ -9,8 +9,8 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.archive.Archiving;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.standard.ChannelRotation.Turn;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Claimed;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.Claimed;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
 import dev.polyqueue.engine.message.store.ClaimBudget;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -39,6 +39,7 @@ import org.springframework.stereotype.Component;
 public class StandardMessageProcessor {
 
     private final DeliveryRepository deliveries;
+    private final ClaimRepository claimRepository;
     private final ActiveConsumerGroupRepository active;
     private final FairQueueScheduler fairScheduler;
     private final WatermarkCache watermarks;
@@ -48,17 +49,19 @@ public class StandardMessageProcessor {
 
     StandardMessageProcessor(
             DeliveryRepository deliveries,
+            ClaimRepository claimRepository,
             ActiveConsumerGroupRepository active,
             FairQueueScheduler fairScheduler,
             WatermarkCache watermarks,
             DeadLetterSink deadLetters,
             UniqueIdGenerator ids) {
         this.deliveries = deliveries;
+        this.claimRepository = claimRepository;
         this.active = active;
         this.fairScheduler = fairScheduler;
         this.watermarks = watermarks;
         this.deadLetters = deadLetters;
-        this.channels = new ChannelRotation(deliveries);
+        this.channels = new ChannelRotation(claimRepository);
         this.ids = ids;
     }
 
@@ -133,7 +136,7 @@ public class StandardMessageProcessor {
                 requests.stream().filter(StandardClaim::takesAnyChannel).toList(), times);
         List<StandardClaim> claims = requests.stream()
                 .map(request -> new StandardClaim(
-                        deliveries,
+                        claimRepository,
                         fairScheduler,
                         watermarks,
                         deadLetters,
@@ -163,14 +166,14 @@ public class StandardMessageProcessor {
     private void lockAndClaim(List<StandardClaim> claims) {
         List<BucketSearch> searches =
                 claims.stream().map(StandardClaim::nextSearch).toList();
-        Map<BucketSearch, List<LockedDelivery>> locked = deliveries.lockVisible(searches);
+        Map<BucketSearch, List<LockedDelivery>> locked = claimRepository.lockVisible(searches);
         List<List<SelectedDelivery>> selected = new ArrayList<>();
         for (int i = 0; i < claims.size(); i++) {
             BucketSearch search = searches.get(i);
             selected.add(claims.get(i).select(search, Objects.requireNonNull(locked.get(search))));
         }
         Map<DeliveryId, Claimed> rows =
-                deliveries.claim(selected.stream().flatMap(List::stream).toList());
+                claimRepository.claim(selected.stream().flatMap(List::stream).toList());
         for (int i = 0; i < claims.size(); i++) {
             claims.get(i).deliver(selected.get(i), rows);
         }

@@ -17,9 +17,7 @@ import java.util.Map;
  */
 public final class MessageSql {
 
-    /**
-     * <code>${finalSelect}</code>: begins the result of a deletion. {@code ArchiveSql} adds to the statement there.
-     */
+    /** <code>${finalSelect}</code>: begins a deletion's result. {@code ArchiveSql} extends the statement there. */
     public static final String FINAL_SELECT = "/* final */ SELECT";
 
     /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.ClaimRepository.LockedDelivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
