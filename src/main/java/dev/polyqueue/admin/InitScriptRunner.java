@@ -97,9 +97,9 @@ class InitScriptRunner implements ApplicationRunner, DisposableBean {
     void stop(ContextClosedEvent event) {
         if (context.equals(event.getApplicationContext())) { // ignores the context of a separate management port
             stopping = true;
-            for (int i = scripts.size() - 1; i >= 0; i--) { // backwards, or killing one script would start the next
-                if (scripts.get(i).stage() != InitStage.SHUTDOWN) {
-                    scripts.get(i).cancel();
+            for (InitScript script : scripts.reversed()) { // backwards, or killing one script would start the next
+                if (script.stage() != InitStage.SHUTDOWN) {
+                    script.cancel();
                 }
             }
             runStage(InitStage.SHUTDOWN);

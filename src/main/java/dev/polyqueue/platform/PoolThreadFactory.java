@@ -1,7 +1,6 @@
 package dev.polyqueue.platform;
 
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,20 +12,16 @@ public final class PoolThreadFactory implements ThreadFactory {
 
     private static final Logger log = LoggerFactory.getLogger(PoolThreadFactory.class);
 
-    private final String name;
-    private final AtomicInteger numbers = new AtomicInteger();
+    private final ThreadFactory threads;
 
     /** @param name what the names of the threads begin with */
     public PoolThreadFactory(String name) {
-        this.name = name;
+        this.threads = Thread.ofPlatform().name(name + "-", 1).daemon().factory();
     }
 
     @Override
     public Thread newThread(Runnable task) {
-        Thread thread = Thread.ofPlatform()
-                .name(name + "-" + numbers.incrementAndGet())
-                .daemon()
-                .unstarted(task);
+        Thread thread = threads.newThread(task);
         thread.setContextClassLoader(
                 PoolThreadFactory.class.getClassLoader()); // else Tomcat reports a leak at its stop
         thread.setUncaughtExceptionHandler((_, failure) -> log.error("Unexpected error in a task", failure));

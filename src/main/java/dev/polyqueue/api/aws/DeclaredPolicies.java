@@ -41,10 +41,10 @@ public final class DeclaredPolicies {
                 }
                 yield new Value.Items(value.location(), items);
             }
-            case Value.Scalar _ -> {
-                String text = Value.text(value);
-                yield isPrincipal && AwsSettings.isAccount(text) ? Value.of(value.location(), text) : value;
-            }
+            case Value.Scalar _
+            when isPrincipal && AwsSettings.isAccount(Value.text(value)) ->
+                Value.of(value.location(), Value.text(value));
+            case Value.Scalar _ -> value;
         };
     }
 }

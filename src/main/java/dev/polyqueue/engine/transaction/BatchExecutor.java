@@ -406,9 +406,9 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         void finish(Batch<J> batch, List<J> again, boolean lockConflict) {
             long key = batch.jobs().getFirst().key();
             Deque<J> queue = Objects.requireNonNull(setAside.remove(key));
-            for (int i = again.size() - 1; i >= 0; i--) {
-                again.get(i).mustRunAlone |= !lockConflict;
-                queue.addFirst(again.get(i));
+            for (J job : again.reversed()) {
+                job.mustRunAlone |= !lockConflict;
+                queue.addFirst(job);
             }
             if (!queue.isEmpty() && (!again.isEmpty() || queue.element().mustRunAlone || closed)) {
                 setAside.put(key, queue);

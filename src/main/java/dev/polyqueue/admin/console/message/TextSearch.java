@@ -41,8 +41,7 @@ public final class TextSearch {
     @Nullable
     public String excerpt(byte[] body) {
         List<String> layers = MessageBodies.layers(body);
-        for (int i = layers.size() - 1; i >= 0; i--) {
-            String layer = layers.get(i);
+        for (String layer : layers.reversed()) {
             String found = around(layer);
             if (found == null && layer.indexOf('\\') >= 0) {
                 found = around(unescaped(layer));

@@ -11,7 +11,6 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -111,9 +110,8 @@ final class EventExplanation {
     }
 
     private static List<MessageEvent> latestFirst(List<MessageEvent> all) {
-        List<MessageEvent> latest = new ArrayList<>(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
-        Collections.reverse(latest);
-        return latest;
+        return List.copyOf(
+                all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()).reversed());
     }
 
     /** Finds events with the right type and source but the wrong message, one for each distinct set of differences. */

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -174,8 +173,7 @@ final class EventLog {
      */
     List<Chunk> chunksFor(long after) {
         ArrayDeque<Chunk> needed = new ArrayDeque<>();
-        for (Iterator<Chunk> latestFirst = chunks.descendingIterator(); latestFirst.hasNext(); ) {
-            Chunk chunk = latestFirst.next();
+        for (Chunk chunk : chunks.reversed()) {
             if (chunk.lastNumber <= after && (needed.isEmpty() || needed.element().followsReset)) {
                 break;
             }

@@ -5,10 +5,8 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,15 +47,13 @@ final class EventReader {
             forget(events.remove());
         }
         List<MessageEvent> found = new ArrayList<>();
-        for (Iterator<MessageEvent> latestFirst = events.descendingIterator(); latestFirst.hasNext(); ) {
-            MessageEvent event = latestFirst.next();
+        for (MessageEvent event : events.reversed()) {
             if (event.number() <= after) {
                 break;
             }
             found.add(event);
         }
-        Collections.reverse(found);
-        return found;
+        return found.reversed();
     }
 
     private void add(LoggedEvent logged, long number) {

@@ -8,10 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ public final class History implements AccountState, ServerState {
     private final int maxChunk;
 
     /** In order of last use. */
-    private final Map<String, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The chunks of all logs, oldest first. */
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
@@ -270,9 +270,7 @@ public final class History implements AccountState, ServerState {
     private Account account(String name) {
         Account account = accounts.computeIfAbsent(name, _ -> new Account());
         if (accounts.size() > MAX_ACCOUNTS) {
-            Iterator<Account> leastRecentlyUsed = accounts.values().iterator();
-            remove(leastRecentlyUsed.next().log);
-            leastRecentlyUsed.remove();
+            remove(accounts.pollFirstEntry().getValue().log);
         }
         return account;
     }

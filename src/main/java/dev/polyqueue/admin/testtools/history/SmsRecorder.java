@@ -13,7 +13,6 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Publication;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -109,7 +108,6 @@ final class SmsRecorder implements SmsOutbox {
                         + SnsMessage.sizeOf(message.attributes().user());
             }
         }
-        Collections.reverse(messages);
-        return messages;
+        return messages.reversed();
     }
 }

@@ -326,8 +326,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
      */
     public static List<String> lines(List<RequestView> requests, int max) {
         Map<String, RequestView> latestFirst = new LinkedHashMap<>();
-        for (int i = requests.size() - 1; i >= 0; i--) {
-            RequestView request = requests.get(i);
+        for (RequestView request : requests.reversed()) {
             String line = request.repeated(0, 1).describe();
             if (latestFirst.size() < max || latestFirst.containsKey(line)) {
                 latestFirst.merge(line, request, (one, other) -> one.repeated(0, one.count() + other.count()));

@@ -31,12 +31,8 @@ public class ReceiveAttemptStore {
 
     /** @param receipts the receipts of one receive, at least one */
     public void remember(long queueId, int consumerGroupId, String attemptId, List<Receipt> receipts, long now) {
-        attempts.save(
-                queueId,
-                consumerGroupId,
-                attemptId,
-                new Stored(receipts.getFirst().visibleAt(), receipts),
-                now);
+        long visibleAt = receipts.getFirst().visibleAt();
+        attempts.save(queueId, consumerGroupId, attemptId, new Stored(visibleAt, receipts), now);
     }
 
     /** Undoes {@link #remember} for a receive that is taken back, so that repeating the attempt is a new receive. */
