@@ -95,9 +95,10 @@ record QueueFileWriter(Translation translation, Findings findings) {
                 case Part.Declared _ ->
                     findings.error(at, "the name " + key.name() + " is already used at " + settings.location());
                 case Part.Child child -> children.add(child.entry());
-                case Part.Policy(Key _, Resource source, Value document) -> {
-                    if (document != null && keys.put("Policy", document) != null) {
-                        findings.warn(at, source.id() + " replaces another policy. On AWS, only one of them applies");
+                case Part.Policy policy -> {
+                    if (policy.document() != null && keys.put("Policy", policy.document()) != null) {
+                        findings.warn(
+                                at, part.source().id() + " replaces another policy. On AWS, only one of them applies");
                     }
                 }
                 case Part.Needed _, Part.Consumed _ -> {}
