@@ -266,16 +266,15 @@ class SelectedMessageRepository {
     /** Deletes messages and returns the ids of those that were there. */
     Set<Long> delete(Queue queue, int consumerGroupId, List<Queued> seen, Archiving archiving, long now) {
         if (!queue.isFifo()) {
-            return new HashSet<>(archiving.delete(
-                    DELETE, ARCHIVE, text -> standard(sql(text, queue, seen), consumerGroupId, seen), ID));
+            return new HashSet<>(
+                    archiving.delete(DELETE, ARCHIVE, text -> sql(text, queue, consumerGroupId, seen), ID));
         }
         return changeFifo(
                 queue,
                 consumerGroupId,
                 seen,
                 now,
-                () -> archiving.delete(
-                        FIFO_DELETE, FIFO_ARCHIVE, text -> fifo(sql(text, queue, seen), consumerGroupId, seen), ID));
+                () -> archiving.delete(FIFO_DELETE, FIFO_ARCHIVE, text -> sql(text, queue, consumerGroupId, seen), ID));
     }
 
     /** Makes messages visible and returns the ids of those that were there. */
@@ -284,22 +283,17 @@ class SelectedMessageRepository {
                 .map(queue::maxReceiveCount)
                 .filter(limit -> limit > 0)
                 .orElse(ClaimRequest.ANY_RECEIVES);
-        StatementSpec release = sql(queue.isFifo() ? FIFO_RELEASE : RELEASE, queue, seen)
+        StatementSpec release = sql(queue.isFifo() ? FIFO_RELEASE : RELEASE, queue, consumerGroupId, seen)
                 .param("maxReceives", maxReceives)
                 .param("attemptChange", PackedAttempts.change(now, End.RELEASED_IN_CONSOLE, now))
                 .param("now", now);
         if (queue.isFifo()) {
             return changeFifo(
-                    queue,
-                    consumerGroupId,
-                    seen,
-                    now,
-                    () -> fifo(release, consumerGroupId, seen).query(ID).list());
+                    queue, consumerGroupId, seen, now, () -> release.query(ID).list());
         }
         // As after a change of visibility, messages of OCI queues return to their original position.
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
-        List<DeliveryKey> released = standard(release, consumerGroupId, seen)
-                .param("toOriginalPosition", toOriginalPosition)
+        List<DeliveryKey> released = release.param("toOriginalPosition", toOriginalPosition)
                 .query((row, _) -> new DeliveryKey(
                         queue.id(),
                         consumerGroupId,
@@ -319,14 +313,11 @@ class SelectedMessageRepository {
      */
     List<Moved> returnToConsumerGroup(
             Queue queue, int consumerGroupId, ConsumerGroup target, List<Queued> seen, long visibleBy, long now) {
-        return standard(
-                        sql(RETURN_TO_GROUP, queue, seen)
-                                .param("sourceConsumerGroupId", consumerGroupId)
-                                .param("targetConsumerGroupId", target.id())
-                                .param("visibleBy", visibleBy)
-                                .param("now", now),
-                        consumerGroupId,
-                        seen)
+        return sql(RETURN_TO_GROUP, queue, consumerGroupId, seen)
+                .param("sourceConsumerGroupId", consumerGroupId)
+                .param("targetConsumerGroupId", target.id())
+                .param("visibleBy", visibleBy)
+                .param("now", now)
                 .query((row, _) -> {
                     long id = row.getLong("id");
                     return new Moved(
@@ -336,21 +327,14 @@ class SelectedMessageRepository {
     }
 
     /** Begins a statement that joins message keys. Each key includes the queue, so that Citus uses the index. */
-    private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return new QueuePartition<>(keys, queue.id(), false)
+    private StatementSpec sql(String statement, Queue queue, int consumerGroupId, List<Queued> seen) {
+        return new QueuePartition<>(seen, queue.id(), false)
                 .sql(jdbc, statement)
-                .param("queueIds", longs(keys, _ -> queue.id()));
-    }
-
-    private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<Queued> seen) {
-        return change.param("consumerGroupId", ints(seen, _ -> consumerGroupId))
+                .param("queueIds", longs(seen, _ -> queue.id()))
+                .param("consumerGroupId", ints(seen, _ -> consumerGroupId))
                 .param("bucket", ints(seen, Queued::bucket))
                 .param("visibleAt", longs(seen, Queued::visibleAt))
-                .param("id", longs(seen, Queued::id));
-    }
-
-    private static StatementSpec fifo(StatementSpec change, int consumerGroupId, List<Queued> seen) {
-        return change.param("consumerGroupId", ints(seen, _ -> consumerGroupId))
+                .param("id", longs(seen, Queued::id))
                 .param("messageGroup", texts(seen, Queued::messageGroup))
                 .param("sequence", longs(seen, Queued::sequence));
     }

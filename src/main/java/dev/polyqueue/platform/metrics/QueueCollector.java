@@ -11,6 +11,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -87,7 +88,7 @@ final class QueueCollector implements MultiCollector {
         DepthCache.Snapshot counted = states.counted();
         long otherDeadLetters = 0;
         long othersPaused = 0;
-        Depth others = new Depth(0, new QueueKey(Provider.AWS, "", "", OTHERS), 0, 0, 0, 0, 0, 0, -1);
+        Depth others = new Depth(0, new QueueKey(Provider.AWS, "", "", OTHERS), 0, 0, 0, 0, 0, 0, -1, Map.of());
         for (Depth depth : counted.depths()) {
             int paused = states.isPaused(depth) ? 1 : 0;
             if (reported.hasOwnSeries(depth.queueId())) {

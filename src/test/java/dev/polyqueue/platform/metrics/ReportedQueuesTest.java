@@ -7,6 +7,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReportedQueuesTest {
@@ -86,6 +87,6 @@ class ReportedQueuesTest {
     }
 
     private static Depth queue(long id, String name, long visible) {
-        return new Depth(id, new QueueKey(Provider.AWS, "1", "r", name), visible, 0, 0, 0, 0, 0, -1);
+        return new Depth(id, new QueueKey(Provider.AWS, "1", "r", name), visible, 0, 0, 0, 0, 0, -1, Map.of());
     }
 }

@@ -125,21 +125,7 @@ public record MessageView(
 
     /** @param now the time on the account's clock */
     public static MessageView inList(Queue queue, QueueAdminAdapter api, FoundMessage found, long now) {
-        return of(
-                queue,
-                api,
-                found,
-                now,
-                PREVIEW_LENGTH,
-                decodedPreview(found.message().body()),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return preview(queue, api, found, now, null, null);
     }
 
     /** Includes the excerpt and the JSON fields that the filter asks for. */
@@ -149,21 +135,18 @@ public record MessageView(
         Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();
         String excerpt = searched == null ? null : searched.excerpt(body);
-        return of(
-                queue,
-                api,
-                found,
-                now,
-                PREVIEW_LENGTH,
-                decodedPreview(body),
-                excerpt,
-                filter.fields().isEmpty() ? null : fields,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return preview(queue, api, found, now, excerpt, filter.fields().isEmpty() ? null : fields);
+    }
+
+    private static MessageView preview(
+            Queue queue,
+            QueueAdminAdapter api,
+            FoundMessage found,
+            long now,
+            @Nullable String excerpt,
+            @Nullable Map<String, String> fields) {
+        String decoded = decodedPreview(found.message().body());
+        return of(queue, api, found, now, PREVIEW_LENGTH, decoded, excerpt, fields, null, null, null, null, null, null);
     }
 
     /** @param now the time on the account's clock */

@@ -200,7 +200,8 @@ class ConsoleQueueService {
         long oldest = cached == null || isEmpty ? -1 : cached.oldestSentAt();
         long blocked = cached == null || isEmpty ? 0 : cached.blockedMessageGroups();
         long noisy = cached == null || isEmpty ? 0 : cached.noisyMessageGroups();
-        return new Depth(queue.id(), queue.key(), visible, inFlight, delayed, deadLetters, blocked, noisy, oldest);
+        return new Depth(
+                queue.id(), queue.key(), visible, inFlight, delayed, deadLetters, blocked, noisy, oldest, Map.of());
     }
 
     QueueView create(

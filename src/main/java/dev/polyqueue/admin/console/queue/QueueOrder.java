@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,7 +45,7 @@ public enum QueueOrder {
      */
     Position position(Entry entry, @Nullable Depth depth, long dropped, long now) {
         Queue queue = entry.queue();
-        Depth counted = depth == null ? new Depth(queue.id(), queue.key(), 0, 0, 0, 0, 0, 0, -1) : depth;
+        Depth counted = depth == null ? new Depth(queue.id(), queue.key(), 0, 0, 0, 0, 0, 0, -1, Map.of()) : depth;
         List<Long> ranks = switch (this) {
             case NAME -> List.of();
             case WORST ->

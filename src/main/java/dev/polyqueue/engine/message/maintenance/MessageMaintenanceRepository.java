@@ -189,33 +189,10 @@ class MessageMaintenanceRepository {
     private static final String FORGET_GROUPS =
             "DELETE FROM discarded_consumer_group WHERE consumer_group_id = ANY (:consumerGroupId::int4[])";
 
-    private static final String OLD_DEDUPLICATION = MessageSql.expand("""
-            DELETE FROM fifo_deduplication WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT ctid FROM fifo_deduplication
-              WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
-              ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """);
-
-    private static final String OLD_ATTEMPTS = MessageSql.expand("""
-            DELETE FROM receive_attempt WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT ctid FROM receive_attempt
-              WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
-              ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """);
-
-    private static final String OLD_DEAD_LETTER_ADDRESSES = MessageSql.expand("""
-            DELETE FROM dead_letter_address WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT ctid FROM dead_letter_address
-              WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
-              ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """);
-
-    private static final String OLD_REPLAYS = MessageSql.expand("""
-            DELETE FROM replay_record WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT ctid FROM replay_record
-              WHERE ${inShard(queue_id)} AND recorded_at > :from AND recorded_at <= :until
-              ORDER BY recorded_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """);
+    private static final String OLD_DEDUPLICATION = deletingOld("fifo_deduplication", "expires_at");
+    private static final String OLD_ATTEMPTS = deletingOld("receive_attempt", "expires_at");
+    private static final String OLD_DEAD_LETTER_ADDRESSES = deletingOld("dead_letter_address", "expires_at");
+    private static final String OLD_REPLAYS = deletingOld("replay_record", "recorded_at");
 
     /** Reads the next entries of {@code moved_delivery}, and whether each delivery is still at that position. */
     private static final String MOVES = MessageSql.expand("""
@@ -467,5 +444,14 @@ class MessageMaintenanceRepository {
                 .query((row, _) ->
                         new CheckedPayloads(row.getInt("checked"), row.getLong("last"), row.getLong("newest")))
                 .single();
+    }
+
+    private static String deletingOld(String table, String time) {
+        return MessageSql.expand("""
+                DELETE FROM ${table} WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
+                  SELECT ctid FROM ${table}
+                  WHERE ${inShard(queue_id)} AND ${time} > :from AND ${time} <= :until
+                  ORDER BY ${time} LIMIT :limit FOR UPDATE SKIP LOCKED))
+                """, Map.of("table", table, "time", time));
     }
 }

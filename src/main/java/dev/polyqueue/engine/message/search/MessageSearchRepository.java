@@ -525,8 +525,8 @@ class MessageSearchRepository {
         if (unmoved.isPresent()) {
             return unmoved;
         }
-        Optional<Queued> moved = position(queue, consumerGroupId, List.of(position.id()));
-        return moved.isEmpty() ? Optional.empty() : findAt(queue, consumerGroupId, moved.get(), withBody);
+        return position(queue, consumerGroupId, List.of(position.id()))
+                .flatMap(moved -> findAt(queue, consumerGroupId, moved, withBody));
     }
 
     private Optional<Queued> position(Queue queue, int consumerGroupId, List<Long> ids) {
@@ -548,10 +548,8 @@ class MessageSearchRepository {
                         .query((row, _) -> Queued.fifo(0, 0, row.getLong("sequence"), row.getString("message_group")))
                         .optional()
                 : position(queue, consumerGroupId, ids);
-        return position.isEmpty()
-                ? Optional.empty()
-                : find(queue, consumerGroupId, position.get(), true)
-                        .filter(found -> ids.contains(found.message().id()));
+        return position.flatMap(at -> find(queue, consumerGroupId, at, true))
+                .filter(found -> ids.contains(found.message().id()));
     }
 
     private Optional<FoundMessage> findAt(Queue queue, int consumerGroupId, Queued position, boolean withBody) {

@@ -120,7 +120,7 @@ class QueueDepthRepository {
 
         Depth forOwner() {
             return group.deadLetters()
-                    ? new Depth(depth.queueId(), depth.key(), 0, 0, 0, depth.deadLetters(), 0, 0, -1)
+                    ? new Depth(depth.queueId(), depth.key(), 0, 0, 0, depth.deadLetters(), 0, 0, -1, Map.of())
                     : depth;
         }
     }
@@ -200,6 +200,7 @@ class QueueDepthRepository {
                 row.getLong("dead_letters"),
                 row.getLong("blocked_groups"),
                 row.getLong("noisy_groups"),
-                oldestSentAt);
+                oldestSentAt,
+                Map.of());
     }
 }

@@ -45,30 +45,6 @@ public interface QueueDepths {
             long oldestSentAt,
             Map<String, Depth> byConsumerGroup) {
 
-        /** A depth that is not broken down by consumer group. */
-        public Depth(
-                long queueId,
-                QueueKey key,
-                long visible,
-                long inFlight,
-                long delayed,
-                long deadLetters,
-                long blockedMessageGroups,
-                long noisyMessageGroups,
-                long oldestSentAt) {
-            this(
-                    queueId,
-                    key,
-                    visible,
-                    inFlight,
-                    delayed,
-                    deadLetters,
-                    blockedMessageGroups,
-                    noisyMessageGroups,
-                    oldestSentAt,
-                    Map.of());
-        }
-
         /** The sum of both, under this one's ID and key, and not broken down by consumer group. */
         public Depth plus(Depth other) {
             return new Depth(
@@ -82,7 +58,8 @@ public interface QueueDepths {
                     noisyMessageGroups + other.noisyMessageGroups,
                     oldestSentAt < 0 || other.oldestSentAt < 0
                             ? Math.max(oldestSentAt, other.oldestSentAt)
-                            : Math.min(oldestSentAt, other.oldestSentAt));
+                            : Math.min(oldestSentAt, other.oldestSentAt),
+                    Map.of());
         }
 
         Depth with(Map<String, Depth> shares) {

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,8 @@ class LastHourTest {
     private long waiting;
     private long now;
     private final LastHour lastHour = new LastHour(
-            () -> Optional.of(List.of(
-                    new Depth(QUEUE, new QueueKey(Provider.AWS, "1", "here", "orders"), waiting, 0, 0, 0, 0, 0, -1))),
+            () -> Optional.of(List.of(new Depth(
+                    QUEUE, new QueueKey(Provider.AWS, "1", "here", "orders"), waiting, 0, 0, 0, 0, 0, -1, Map.of()))),
             (event, queue) -> event == Event.SENT ? sent : 0,
             () -> now);
 

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ class LatestActivityTest {
                 counts++;
                 if (recounts) {
                     QueueKey key = new QueueKey(Provider.AWS, "1", "here", "orders");
-                    List<Depth> depths = List.of(new Depth(QUEUE, key, sent, 0, 0, 0, 0, 0, -1));
+                    List<Depth> depths = List.of(new Depth(QUEUE, key, sent, 0, 0, 0, 0, 0, -1, Map.of()));
                     count = Optional.of(new Snapshot(counts, 0, depths, List.of()));
                 }
                 return count;
