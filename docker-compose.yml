@@ -3,7 +3,7 @@
 # Add compose.keys.yml before you expose the port. For a single container, see compose.embedded.yml.
 services:
   postgres:
-    image: docker.io/library/postgres:18
+    image: docker.io/library/postgres:18 # 19 cannot open the volumes that 18 wrote
     environment:
       POSTGRES_DB: polyqueue
       POSTGRES_USER: polyqueue

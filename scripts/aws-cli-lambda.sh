@@ -20,7 +20,7 @@ trap 'rm -f "$zip"' EXIT
 if aws lambda get-function --function-name billing; then
   aws lambda delete-function --function-name billing
 fi
-aws lambda create-function --function-name billing --runtime python3.12 --handler app.handler \
+aws lambda create-function --function-name billing --runtime python3.15 --handler app.handler \
   --role "arn:aws:iam::$AWS_ACCESS_KEY_ID:role/lambda" --zip-file "fileb://$zip"
 aws lambda wait function-active-v2 --function-name billing
 aws lambda list-functions --query 'Functions[].FunctionName' | grep -w billing

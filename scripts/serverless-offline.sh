@@ -3,11 +3,12 @@
 # hands a message to a function, and that a Lambda trigger invokes a function again that has failed. The server needs
 # POLYQUEUE_AWS_LENIENT=true, POLYQUEUE_LAMBDA_ENDPOINT=http://localhost:3002, and no keys.
 #   scripts/serverless-offline.sh [endpoint, by default http://localhost:9324]
-# Exits with 77 if npm is missing or cannot install the packages. Version 3 of the framework needs no account.
+# Exits with 77 if npm is missing or cannot install the packages. Version 4 of the framework needs an account, so this
+# uses version 3, and the last serverless-offline that supports it.
 set -euo pipefail
 
 export ENDPOINT=${1:-http://localhost:9324} QUEUE=serverless-$$
-packages=(serverless@3.40.0 serverless-offline@13.9.0 serverless-offline-sqs@8.0.0)
+packages=(serverless@3.40.0 serverless-offline@13.10.2 serverless-offline-sqs@8.0.0)
 scripts=$(cd "$(dirname "$0")" && pwd)
 project=$scripts/../target/serverless-offline
 

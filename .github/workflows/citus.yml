@@ -24,7 +24,7 @@ jobs:
     name: ${{ matrix.name }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

@@ -16,7 +16,7 @@ jobs:
         example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, node-oci-consumer-groups, node-mns, lambda-powertools, python-worker, python-sam, go-compose]
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -33,7 +33,7 @@ jobs:
           "$RUNNER_TEMP/venv/bin/pip" install -r scripts/requirements.txt
           echo "$RUNNER_TEMP/venv/bin" >> "$GITHUB_PATH"
       - if: matrix.example == 'go-compose'
-        uses: actions/setup-go@v6
+        uses: actions/setup-go@v7
         with:
           go-version-file: examples/go-compose/go.mod
           cache: false

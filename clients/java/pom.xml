@@ -41,8 +41,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <aws.sdk.v1.version>1.12.797</aws.sdk.v1.version>
-    <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
-    <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
+    <aws.lambda.core.version>1.4.1</aws.lambda.core.version>
+    <aws.lambda.events.version>3.17.0</aws.lambda.events.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
     <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
     <javax.ws.rs.version>2.1.1</javax.ws.rs.version>

@@ -12,7 +12,7 @@ services:
       - "127.0.0.1:${POLYQUEUE_PORT:-9324}:9324"
 
   billing:
-    image: docker.io/amazon/aws-lambda-python:3.13
+    image: docker.io/amazon/aws-lambda-python:3.15
     command: billing.handler
     volumes:
       - ./billing.py:/var/task/billing.py:ro

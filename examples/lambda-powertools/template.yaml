@@ -51,7 +51,7 @@ Resources:
     Properties:
       CodeUri: .
       Handler: invoicing.handler
-      Runtime: nodejs24.x
+      Runtime: nodejs26.x
       Timeout: 5
       Environment:
         Variables:

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.micronaut.platform</groupId>
     <artifactId>micronaut-parent</artifactId>
-    <version>4.10.12</version>
+    <version>4.10.12</version> <!-- we could not download all the modules of version 5 -->
     <relativePath/>
   </parent>
 

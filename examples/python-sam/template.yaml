@@ -7,7 +7,7 @@ Globals:
     Handler: app.lambda_handler
     Layers:
       - !Ref ShopLayer
-    Runtime: python3.13
+    Runtime: python3.15
     Timeout: 20
 
 Resources:

@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.version>3.30.6</quarkus.version> <!-- later versions refuse the class order that our checks of this example need -->
+    <quarkus.version>3.40.2.1</quarkus.version> <!-- the SQS extension does not work with Quarkus 4 -->
   </properties>
 
   <dependencyManagement>
@@ -25,7 +25,7 @@
       <dependency>
         <groupId>io.quarkiverse.amazonservices</groupId>
         <artifactId>quarkus-amazon-services-bom</artifactId>
-        <version>3.12.1</version>
+        <version>3.14.1</version> <!-- the newest whose SQS extension we could download -->
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -48,7 +48,7 @@
 
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-junit5</artifactId>
+      <artifactId>quarkus-junit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

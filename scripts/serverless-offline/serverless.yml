@@ -4,7 +4,7 @@ frameworkVersion: '3'
 
 provider:
   name: aws
-  runtime: nodejs20.x
+  runtime: nodejs24.x # the newest that serverless-offline 13 accepts
   region: us-east-1
 
 plugins:

@@ -72,7 +72,7 @@ record LambdaOperations(Caller c) {
     }
 
     private static Request createFunction(String name, String role) {
-        String body = "{'FunctionName':'%s','Role':'%s','Runtime':'python3.12','Handler':'a.b','Code':{%s}}";
+        String body = "{'FunctionName':'%s','Role':'%s','Runtime':'python3.15','Handler':'a.b','Code':{%s}}";
         return new Request("POST", FUNCTIONS, HEADERS, json(body, name, role, EMPTY_ZIP));
     }
 
