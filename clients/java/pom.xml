@@ -153,7 +153,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Adds NullAway and the checks for Java 25's idioms. Error Prone's other checks run in the server's build, which compiles this code too -->
+    <!-- Adds NullAway and the style checks. The others run in the server's build, which compiles this code too -->
     <profile>
       <id>ci</id>
       <properties>
