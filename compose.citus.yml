@@ -2,7 +2,7 @@
 # This is a demonstration: on one machine, it is slower than docker-compose.yml. See docs/operations/scaling.md.
 # Change the password before you expose the ports.
 x-citus: &citus
-  image: docker.io/citusdata/citus:13.2.0
+  image: docker.io/citusdata/citus:13.2.0 # the version that the Citus tests have passed with
   # Moving shards requires logical replication. The short interval completes interrupted commits soon after a crash.
   command: postgres -c max_connections=300 -c wal_level=logical -c citus.recover_2pc_interval=5s
   environment:

@@ -3,7 +3,7 @@
 # RELEASING.md.
 #   scripts/release.sh <repository URL>
 # The version is that of pom.xml, without -SNAPSHOT. Needs Java, Maven, Gradle, Node, jq, curl, GnuPG, and a Python with
-# build, flit_core 3, twine, pytest and boto3.
+# build, flit_core 4, twine 7, pytest and boto3.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -104,7 +104,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
-      - run: grep -E '^(boto3|pytest)==' scripts/requirements.txt | xargs pip install build 'flit_core<4' twine
+      - run: grep -E '^(boto3|pytest)==' scripts/requirements.txt | xargs pip install build 'flit_core<5' twine
       - run: scripts/release.sh "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v7
         with:

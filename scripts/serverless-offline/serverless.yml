@@ -4,7 +4,7 @@ frameworkVersion: '3'
 
 provider:
   name: aws
-  runtime: nodejs24.x # the newest that serverless-offline 13 accepts
+  runtime: nodejs24.x # the newest that serverless-offline 13 runs. Version 3 of the framework warns about it
   region: us-east-1
 
 plugins:
