@@ -217,7 +217,10 @@ public class BulkTaskService {
      */
     @Transactional
     public boolean start(String id, @Nullable Integer perSecond) {
-        return change(id, Set.of(Status.SELECTED), entity -> entity.start(perSecond, now()));
+        return change(id, Set.of(Status.SELECTED), entity -> {
+            entity.start(perSecond, now());
+            runner.wake();
+        });
     }
 
     /** Stops a task. Completed steps are not undone. */

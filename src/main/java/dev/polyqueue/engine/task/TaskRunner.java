@@ -9,15 +9,19 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 import org.springframework.util.ErrorHandler;
@@ -44,7 +48,9 @@ public class TaskRunner {
     private final ReceiverRegistry receivers;
     private final ErrorHandler failures;
     private final ApplicationEventPublisher events;
+    private final TaskScheduler scheduler;
     private final TaskRateLimiter rates;
+    private final Lock running = new ReentrantLock();
 
     /** The {@link System#nanoTime} until which each failed task is skipped. */
     private final Map<String, Long> retryAt = new ConcurrentHashMap<>();
@@ -57,19 +63,32 @@ public class TaskRunner {
             ReceiverRegistry receivers,
             ClockRegistry clocks,
             ErrorHandler failures,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            TaskScheduler scheduler) {
         this.handlers = handlers;
         this.transactions = transactions;
         this.queues = queues;
         this.receivers = receivers;
         this.failures = failures;
         this.events = events;
+        this.scheduler = scheduler;
         this.rates = new TaskRateLimiter(clocks::now);
     }
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
     void runTasks() {
-        ROUNDS.repeat(this::runRound);
+        if (running.tryLock()) { // else another thread runs the rounds
+            try {
+                ROUNDS.repeat(this::runRound);
+            } finally {
+                running.unlock();
+            }
+        }
+    }
+
+    /** Looks for tasks as soon as the current transaction has committed, because a user is waiting for one. */
+    public void wake() {
+        TransactionRunner.afterCommit(() -> scheduler.schedule(this::runTasks, Instant.EPOCH));
     }
 
     /** Gives every active task one step, and returns how many tasks have made progress. */

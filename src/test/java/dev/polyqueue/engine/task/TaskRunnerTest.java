@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -12,18 +13,22 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.transaction.support.TransactionOperations;
 
 class TaskRunnerTest {
 
     private final List<Throwable> reported = new ArrayList<>();
     private final ClockRegistry clocks = mock(ClockRegistry.class);
+    private final TaskScheduler scheduler = mock(TaskScheduler.class);
 
     /** A kind of task with one task, which is active unless a test says otherwise. */
     private static final class OneTask implements TaskHandler<OneTask>, Task {
@@ -154,6 +159,28 @@ class TaskRunnerTest {
         assertThat(List.of(task.now, task.allowance)).containsExactly(1_000L, 2L);
     }
 
+    @Test
+    void aWakeUpLooksForTasksUnlessAnotherThreadIsRunningThem() {
+        when(scheduler.schedule(any(), any(Instant.class))).then(call -> {
+            Thread.ofVirtual().start(call.getArgument(0)).join();
+            return null;
+        });
+        OneTask task = new OneTask("started", null);
+        TaskRunner runner = runner(task);
+        AtomicInteger rounds = new AtomicInteger();
+        task.activeIds = () -> {
+            if (rounds.incrementAndGet() == 1) {
+                runner.wake();
+            }
+            return List.of();
+        };
+
+        runner.wake();
+        assertThat(rounds).hasValue(1);
+        runner.wake();
+        assertThat(rounds).hasValue(2);
+    }
+
     private TaskRunner runner(TaskHandler<?>... handlers) {
         Duration timeout = Duration.ofMinutes(1);
         TransactionRunner transactions = new TransactionRunner(
@@ -165,6 +192,7 @@ class TaskRunnerTest {
                 mock(ReceiverRegistry.class),
                 clocks,
                 reported::add,
-                event -> {});
+                event -> {},
+                scheduler);
     }
 }
