@@ -75,7 +75,7 @@ public final class Browser implements AutoCloseable {
         return recordsRequests ? IDLE_RECORDING : IDLE;
     }
 
-    private static ChromeDriver launch(boolean recordsRequests) {
+    static ChromeDriver launch(boolean recordsRequests) {
         // The headless shell needs little more than half the processor time
         Optional<Path> chromium = program("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
         Optional<Path> chromedriver = program("chromedriver");
@@ -96,6 +96,8 @@ public final class Browser implements AutoCloseable {
                         "--disable-quic",
                         "--disable-dev-shm-usage",
                         "--no-first-run",
+                        // Chromium ends when this pipe closes. A signal would reach only Debian's wrapper script
+                        "--remote-debugging-pipe",
                         "--accept-lang=en-US", // unlike any user's browser, the headless shell has no default
                         "--disable-background-networking",
                         "--disable-component-update",
