@@ -58,12 +58,14 @@
     <!-- Surefire runs the classes named *Test, which need no database, and Failsafe those named *IT -->
     <surefire.includes>**/*Test.java</surefire.includes>
     <it.test>*IT</it.test>
-    <!-- both leave out the tests marked @Slow, except in the profiles "ci" and "named-tests" -->
+    <!-- both leave out the tests marked @Slow, except in the profiles "ci", "named-tests" and "tagged-tests" -->
     <excludedGroups>slow</excludedGroups>
     <test.full-size>false</test.full-size>
     <!-- with Maven and PostgreSQL, the quick tests fit in 4 GB. Slow and full-size tests get the large heap -->
     <test.heap>1400m</test.heap>
     <test.large-heap>2500m</test.large-heap>
+    <!-- The quick tests mostly wait, so five classes run at once. Slow ones start servers, so only three do -->
+    <test.parallelism>5</test.parallelism>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- these variables must be hidden before a JVM starts; the class TestEnvironment hides the rest -->
     <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden>
@@ -81,6 +83,7 @@
       -XX:TieredStopAtLevel=${test.compiler-level} -XX:ReservedCodeCacheSize=500m -XX:-UseCodeCacheFlushing
       -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${test.parallelism}
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 ${test.jvm-options}
       --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
     </argLine>
@@ -845,6 +848,20 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dgroups=slow or -Dgroups=extended runs the tests with that tag -->
+    <profile>
+      <id>tagged-tests</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <test.heap>${test.large-heap}</test.heap>
+        <test.parallelism>3</test.parallelism>
+      </properties>
+    </profile>
     <!-- -Dtest runs the tests that it names, even if they are marked @Slow, and compiles only the edited files -->
     <profile>
       <id>named-tests</id>
@@ -856,6 +873,7 @@
       <properties>
         <excludedGroups/>
         <test.heap>${test.large-heap}</test.heap>
+        <test.parallelism>3</test.parallelism>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
       <build>
@@ -938,6 +956,7 @@
       <properties>
         <excludedGroups/>
         <test.heap>${test.large-heap}</test.heap>
+        <test.parallelism>3</test.parallelism>
       </properties>
       <build>
         <plugins>

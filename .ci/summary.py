@@ -1,6 +1,6 @@
-"""Adds up the reports of the quick and the slow tests: summary.py <directory>
+"""Adds up the reports of the quick, slow and extended tests: summary.py <directory>
 
-Fails if the coverage is below its floor, if the tests started too many servers, if a test ran in both tiers, or if one
+Fails if the coverage is below its floor, if the tests started too many servers, if a test ran in two tiers, or if one
 was skipped for any reason but a lack of Docker, Citus or root.
 """
 
@@ -44,13 +44,13 @@ def coverage(counter):
 
 
 reports = Path(sys.argv[1])
-quick, slow = read_tests(reports / "quick"), read_tests(reports / "slow")
-tests = quick + slow
+tiers = {tier: read_tests(reports / tier) for tier in ("quick", "slow", "extended")}
+tests = [test for tier in tiers.values() for test in tier]
 
 seconds = Counter()
 for test in tests:
     seconds[test.get("classname")] += float(test.get("time"))
-print("The slowest test classes (three classes run at a time):")
+print("The slowest test classes:")
 for test_class, total in seconds.most_common(15):
     print(f"{total:6.0f} s  {test_class.removeprefix('dev.polyqueue.')}")
 
@@ -58,9 +58,9 @@ starts = Counter(line for file in reports.glob("*/server-starts.txt") for line i
 
 skips = [(test, reason) for test in tests if (reason := skip_reason(test)) is not None]
 problems = [f"{name(test)} was skipped: {reason}" for test, reason in skips if not re.search(ALLOWED_SKIPS, reason)]
-problems += [f"{test} ran twice" for test in set(map(name, quick)) & set(map(name, slow))]
-if not quick or not slow:
-    problems.append("One of the two tiers has no tests")
+runs = Counter(test for tier in tiers.values() for test in set(map(name, tier)))
+problems += [f"{test} ran in two tiers" for test, count in runs.items() if count > 1]
+problems += [f"The stage {stage} ran no tests" for stage, tier in tiers.items() if not tier]
 for kind, budget in START_BUDGETS.items():
     print(f"{kind} starts: {starts[kind]} (the budget is {budget})")
     if not starts[kind]:

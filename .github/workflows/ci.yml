@@ -9,7 +9,7 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  # The stages of .ci/run, side by side
+  # The stages of ".ci/run all", in jobs of similar length
   stage:
     name: ${{ matrix.stage }}
     runs-on: ubuntu-24.04
@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, static, lint, examples, slow]
+        stage: [quick, static lint examples, slow, extended]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -31,18 +31,18 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
-      - if: matrix.stage != 'quick' && matrix.stage != 'static'
+      - if: matrix.stage != 'quick'
         uses: actions/setup-go@v7
         with:
           go-version-file: examples/go-compose/go.mod
           cache: false
-      - if: matrix.stage != 'quick' && matrix.stage != 'static'
+      - if: matrix.stage != 'quick'
         uses: ./.github/actions/install-linters
       - run: .ci/run ${{ matrix.stage }}
-      - if: matrix.stage == 'examples'
+      - if: contains(matrix.stage, 'examples')
         run: scripts/run-command.sh
       - uses: actions/upload-artifact@v7
-        if: ${{ !cancelled() && (matrix.stage == 'quick' || matrix.stage == 'slow') }}
+        if: ${{ !cancelled() && !contains(matrix.stage, 'examples') }}
         with:
           name: stage-${{ matrix.stage }}
           path: target/ci/

@@ -37,7 +37,7 @@ jobs:
         with:
           go-version-file: examples/go-compose/go.mod
           cache: false
-      - if: matrix.example == 'mns' # .ci/run tests it with Gradle, so this run uses Maven
+      - if: matrix.example == 'mns' # ".ci/run all" tests it with Gradle, so this run uses Maven
         run: sudo rm -f "$(command -v gradle)"
       - run: scripts/install.sh
       - run: scripts/examples.sh --own-server ${{ matrix.example }}

@@ -69,7 +69,7 @@ jobs:
           go-version-file: examples/go-compose/go.mod
           cache: false
       - uses: ./.github/actions/install-linters
-      - run: .ci/run
+      - run: .ci/run all
       - name: Test the upgrade from the latest release
         env:
           GH_TOKEN: ${{ github.token }}

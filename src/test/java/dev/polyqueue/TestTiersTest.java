@@ -232,7 +232,7 @@ class TestTiersTest {
     }
 
     private static boolean isMarked(HasAnnotations<?> element) {
-        return element.isAnnotatedWith(Slow.class);
+        return element.isMetaAnnotatedWith(Slow.class);
     }
 
     private static JavaClass outermost(JavaClass type) {

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.launcher.ControlServer;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Real servers that start from what earlier ones have left in the cache. */
 @Order(1)
-@Slow
+@Extended
 class CachedStartIT {
 
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();

@@ -3,7 +3,7 @@ package dev.polyqueue.clients;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.ThinJar;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * when the JVM exits.
  */
 @Order(1)
-@Slow
+@Extended
 class JUnitExtensionIT {
 
     private static final Path LOG = Path.of("target", "extension-samples.log");

@@ -11,10 +11,10 @@ import dev.polyqueue.cache.CachedJar;
 import dev.polyqueue.cache.UserCache;
 import dev.polyqueue.clients.TestRuns.Client;
 import dev.polyqueue.clients.TestRuns.Run;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +56,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.FileSystemUtils;
 
 /** Servers that are kept between test runs. The tests are ordered, so that they need few starts. */
-@Slow
+@Extended
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 15, unit = MINUTES)

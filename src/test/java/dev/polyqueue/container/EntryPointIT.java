@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The image's entry point, ports and init scripts as plain processes, for machines without Docker. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the entry point is for the image")
-@Slow
+@Extended
 class EntryPointIT {
 
     @TempDir

@@ -3,7 +3,7 @@ package dev.polyqueue.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The image's training step, with a script in place of Java. {@code scripts/containers.sh} runs the real one. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the script is for the image")
-@Slow
+@Extended
 class TrainScriptIT {
 
     private static final Map<String, String> STRICT = Map.of("REQUIRE_TRAINING", "true");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Snippet;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.Walkthrough;
@@ -143,7 +143,7 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pagesWithCommands")
-    @Slow
+    @Extended
     void commandsDoWhatThePageSays(Path page) {
         Map<Snippet, String> printed =
                 new Walkthrough(page.toString(), TestServer.shared().url()).run();
@@ -156,7 +156,7 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pages")
-    @Slow
+    @Extended
     void javaDoesWhatThePageSays(Path page) throws Exception {
         String url = TestServer.shared().url();
         for (Snippet snippet : in(page, "java").toList()) {
@@ -186,7 +186,7 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pages")
-    @Slow
+    @Extended
     void sqlSnippetsWork(Path page) throws Exception {
         for (Snippet snippet : in(page, "sql").toList()) {
             if (snippet.notRun().isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine;
 
 import dev.polyqueue.resilience.InstalledPostgres;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.DisabledIf;
  * The plans on the operating system's PostgreSQL, which on Debian 12 is the oldest that we support. The bundled one's
  * skip scan can hide a cost.
  */
-@Slow
+@Extended
 @DisabledIf(value = "dev.polyqueue.testing.PostgresChoice#isCitus", disabledReason = "Nothing is distributed here")
 class InstalledPostgresPlansIT extends PlansIT {
 

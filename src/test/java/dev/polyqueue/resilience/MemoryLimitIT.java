@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.ByteArrayInputStream;
@@ -70,7 +70,7 @@ import tools.jackson.databind.json.JsonMapper;
  * memory too.
  */
 @Order(1)
-@Slow
+@Extended
 class MemoryLimitIT {
 
     private static final int MIB = 1 << 20;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Marks a test that {@code mvn verify} runs only with {@code -P ci}. A test needs it if it starts a server,
  * a process or a browser of its own, if it needs Linux, or if it can be skipped. {@code TestTiersTest} enforces that.
- * Long tests that are not on a feature's main path have it too.
+ * Long tests that are not on a feature's main path have it too. See also {@link Extended}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

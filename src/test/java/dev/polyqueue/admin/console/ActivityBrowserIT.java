@@ -1,13 +1,13 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.testing.Background;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
-@Slow
+@Extended
 class ActivityBrowserIT {
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.openqa.selenium.interactions.Actions;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Forms accept what people enter, and keep it. */
-@Slow
+@Extended
 class CompletableFormsBrowserIT {
 
     @AutoClose

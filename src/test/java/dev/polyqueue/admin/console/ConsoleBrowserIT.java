@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Browser;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +17,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 
 /** Uses the console in a browser as a person would. Leaves screenshots of each screen in {@code target}. */
 @Order(1)
-@Slow
+@Extended
 class ConsoleBrowserIT {
 
     private static final By ROW = By.cssSelector("a.row");

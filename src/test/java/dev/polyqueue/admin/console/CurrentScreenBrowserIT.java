@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -11,7 +11,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 
 /** A screen is current, or says that it is not. */
-@Slow
+@Extended
 class CurrentScreenBrowserIT {
 
     @AutoClose

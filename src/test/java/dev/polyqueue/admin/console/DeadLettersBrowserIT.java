@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Returns dead letters by their cause with the console in a browser. */
-@Slow
+@Extended
 class DeadLettersBrowserIT {
 
     private static ConsolePages pages;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
  * Walks every form and action with a lost answer, and then with a double press. The last step fails if a line of the
  * console writes to the server and no walk has run it, so a new form needs a walk here.
  */
-@Slow
+@Extended
 class EveryChangeBrowserIT {
 
     private static final Path CONSOLE = Path.of("src/main/resources/static/console");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.api.oci.conformance.FifoQueue.Received;
 import dev.polyqueue.api.oci.conformance.RawOci;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
 /** Uses OCI FIFO queues with the console in a browser. */
-@Slow
+@Extended
 class FifoChannelsBrowserIT {
 
     private static final String CHANNELS = ".message-groups a.row";

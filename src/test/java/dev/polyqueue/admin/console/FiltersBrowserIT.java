@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.RawTopicMessage;
 import dev.polyqueue.admin.testtools.CreatedAccount;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import org.openqa.selenium.By;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the console shows of OCI's consumer groups and MNS's tags and statuses. */
-@Slow
+@Extended
 class FiltersBrowserIT {
 
     private static final String QUEUES = """

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** The screens that span queues, in a browser: tail, search, diagram, and the list with the account selector. */
-@Slow
+@Extended
 class FlowBrowserIT {
 
     private static ConsolePages pages;

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -18,7 +18,7 @@ import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Imports files as people save them, with the console in a browser. */
-@Slow
+@Extended
 class ImportBrowserIT {
 
     private static final String LINE = "{\"body\":\"Zoë paid 5 €\"}\r\n";

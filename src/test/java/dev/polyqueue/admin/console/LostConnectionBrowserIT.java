@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The console behind a reverse proxy that answers some requests in the server's place. */
-@Slow
+@Extended
 class LostConnectionBrowserIT {
 
     private static final String LOST = "The server is not responding, so this page may be out of date";

@@ -2,13 +2,13 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Pausing and resuming in a browser. */
-@Slow
+@Extended
 class PauseBrowserIT {
 
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Sends messages with the console in a browser. */
-@Slow
+@Extended
 class SendBrowserIT {
 
     private static ConsolePages pages;

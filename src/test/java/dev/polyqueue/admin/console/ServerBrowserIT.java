@@ -3,8 +3,8 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerPair;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesServerPair;
 import java.sql.Connection;
@@ -17,7 +17,7 @@ import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-@Slow
+@Extended
 @UsesServerPair
 class ServerBrowserIT {
 

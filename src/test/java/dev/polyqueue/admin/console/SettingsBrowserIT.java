@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.openqa.selenium.WebElement;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Creates queues and changes their settings in a browser. */
-@Slow
+@Extended
 class SettingsBrowserIT {
 
     private static ConsolePages pages;

@@ -2,8 +2,8 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 
 /** Exports and imports messages with the console in a browser. */
-@Slow
+@Extended
 class TransferBrowserIT {
 
     private static ConsolePages pages;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.api.oci.conformance.RawOci;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -16,7 +16,7 @@ import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 
 /** What the console says is true, and leaves out nothing that matters. */
-@Slow
+@Extended
 class TrueStatementsBrowserIT {
 
     @AutoClose

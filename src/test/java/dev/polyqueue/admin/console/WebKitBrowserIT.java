@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.WebKit;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 import tools.jackson.databind.JsonNode;
 
 /** In Safari's engine, a click reaches what is under the mouse, although each row's link covers its whole row. */
-@Slow
+@Extended
 class WebKitBrowserIT {
 
     /** A click on a cell goes to the link that covers the cell's row. */

@@ -162,6 +162,7 @@ class DatabaseCommandsIT {
 
     /** The second migration rewrites the table {@code cluster}, which an older snapshot would then see empty. */
     @Test
+    @Slow
     void aBackupWaitsForAMigrationAndHasItsResult() throws Exception {
         TestDatabase migrating = filledAtVersion1();
         migrating.jdbc().execute("INSERT INTO cluster VALUES (1, 5, 'secret')");
@@ -183,6 +184,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void aServerThatStartsDuringARestoreWaitsForIt() throws Exception {
         TestDatabase target = TestPostgres.newDatabase();
         List<Future<?>> starts = new ArrayList<>();
@@ -203,6 +205,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void anOrdinaryRoleMovesDataBetweenSchemasAndLeavesOtherObjectsAlone() {
         TestDatabase shared = TestPostgres.newDatabase();
         shared.jdbc().execute("""
@@ -226,6 +229,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void theMigrationRoleAndHistoryTableAreUsed() {
         TestDatabase target = TestPostgres.newDatabase();
         target.jdbc().execute("""
@@ -259,6 +263,7 @@ class DatabaseCommandsIT {
             false | spring.datasource.hikari.schema                               | own
             false | spring.datasource.hikari.connection-init-sql                  | SET search_path = own
             """)
+    @Slow
     void aRestoreFillsTheSchemaThatAServerWouldMigrate(boolean migrationRole, String setting, String value) {
         TestDatabase target = TestPostgres.newDatabase();
         target.jdbc().execute("CREATE SCHEMA own; CREATE TABLE public.theirs (x int)");
@@ -275,6 +280,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void initSqlMayReplaceTheCurrentSchemaButDoesNotHideAMisspelledOne() {
         TestDatabase database = TestPostgres.newDatabaseWithTables();
         String currentSchema = "spring.datasource.hikari.data-source-properties.currentSchema";
@@ -290,6 +296,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void aBackupReadsTheSchemaOfTheServersPool() throws IOException {
         TestDatabase database = filledAtVersion1();
         database.jdbc().execute("ALTER SCHEMA public RENAME TO own");
@@ -300,6 +307,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void theRoleThatFlywaysInitSqlSetsOwnsTheTables() {
         TestDatabase target = TestPostgres.newDatabase();
         String owner = newRole(target, "owner").user();
@@ -319,6 +327,7 @@ class DatabaseCommandsIT {
     }
 
     @Test
+    @Slow
     void aMigrationRoleWithoutAPasswordHasTheServers() {
         TestDatabase target = TestPostgres.newDatabase();
         String migrator = newRole(target, "migrator").user();
@@ -331,6 +340,7 @@ class DatabaseCommandsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Slow
     void theMigrationRoleDoesNotUseTheServersCredentials(boolean inUrl) throws IOException {
         TestDatabase target = TestPostgres.newDatabase();
         TestDatabase migrator = newRole(target, "migrator");
@@ -356,6 +366,7 @@ class DatabaseCommandsIT {
             REVOKE ALL ON SEQUENCE queue_number FROM %s    | permission denied for sequence queue_number
             REVOKE ALL ON payload FROM %s                  | permission denied for table payload
             """)
+    @Slow
     void aReadingRoleBacksUpEverythingOrNothing(String restriction, String message) throws IOException {
         TestDatabase database = filledAtVersion1();
         migrate(database, "latest");
@@ -456,6 +467,7 @@ class DatabaseCommandsIT {
             rows.delivery=.*            | rows.delivery=1            | table delivery is missing or does not match
             sequence.topic_number=.*    | ''                         | sequence topic_number is missing
             """)
+    @Slow
     void anEditedBackupIsRefusedAndTheDatabaseStaysEmpty(String line, String replacement, String message)
             throws IOException {
         Files.copy(backup, file());

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Patience;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clients that hang up, trickle, pipeline or do not read. Pins what {@link Exchange} and {@link ConnectionValve} expect
  * of Tomcat.
  */
-@Slow
+@Extended
 class MisbehavingClientsIT {
 
     private static final int THREADS = 4;

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.openapi;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.SharedServer;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ class FuzzedRequestsIT {
 
     /** Some values are JSON, in which the character is escaped. */
     @Test
-    @Slow
+    @Extended
     void anySnsParameterMayContainANullCharacter() {
         for (String example : FuzzClient.examples(ApiDocument.SNS)) {
             QUERY_VALUE.matcher(example).results().forEach(value -> sendWith(example, value.end(), "%00"));
@@ -59,7 +59,7 @@ class FuzzedRequestsIT {
 
     /** PostgreSQL accepts no text that contains one. */
     @Test
-    @Slow
+    @Extended
     void anyTextMayContainANullCharacter() {
         for (String example : FuzzClient.examples(ApiDocument.values())) {
             Matcher text = JSON_TEXT.matcher(example);

@@ -9,10 +9,10 @@ import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.protocol.Member;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.openapi.RequestTemplate.Slot;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.SharedServer;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -52,7 +52,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * except those of SQS and SNS, which are compared with them here.
  */
 @Order(1)
-@Slow
+@Extended
 class LargestValuesIT {
 
     /** Ends the values in {@code largest-values.yaml} that are to be made large. */

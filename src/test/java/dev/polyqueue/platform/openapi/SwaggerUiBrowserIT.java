@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Uses Swagger UI in a browser as a person would: selects a document, and presses "Execute" from top to bottom. */
 @Order(1)
-@Slow
+@Extended
 class SwaggerUiBrowserIT {
 
     /** These succeed even if all their entries fail. Each example has one valid entry and one invalid entry. */

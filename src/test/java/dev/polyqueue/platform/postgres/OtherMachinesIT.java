@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.ThinJar;
 import dev.polyqueue.testing.Walkthrough;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the server with the bundled PostgreSQL on imitations of machines that differ from a developer's. */
 @Order(1)
-@Slow
+@Extended
 @EnabledOnOs(OS.LINUX)
 class OtherMachinesIT {
 

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestPostgres;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** AWS's own verifier, sns-validator, accepts the signatures of the library and of the JDK. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the server's libraries from /proc")
-@Slow
+@Extended
 class RsaIT {
 
     private static final Path CLIENT = Path.of("clients", "node").toAbsolutePath();

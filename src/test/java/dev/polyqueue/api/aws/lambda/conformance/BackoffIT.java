@@ -9,6 +9,7 @@ import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestSize;
 import java.time.Duration;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ class BackoffIT {
     }
 
     @Test
+    @Slow
     void thePauseEndsInRealTimeAndASuccessfulProbeRestoresFullBatches() {
         try (MappedQueue queue = workingQueue(false, 2)) {
             failWithBacklog(queue, BAD_GATEWAY, 100, 10);
@@ -172,6 +174,7 @@ class BackoffIT {
     /** The clock is frozen, and the pauses of all those messages would take far longer than the test waits. */
     @ParameterizedTest
     @MethodSource("crashes")
+    @Slow
     void aNewMessageIsInvokedDespiteTheBadOnesBeforeAndAfterIt(
             Answer crash, int bad, int batchSize, int maxReceiveCount) {
         try (MappedQueue queue = workingQueue(false, maxReceiveCount)) {
@@ -188,6 +191,7 @@ class BackoffIT {
 
     /** Their third failures cause no pause, and there is always another one to retry. */
     @Test
+    @Slow
     void aNewMessageOvertakesTheRetriesOfMessagesThatKeepCrashingTheFunction() {
         try (MappedQueue queue = workingQueue(false, 1_000)) {
             queue.update(members -> members.scalingConfig(scaling -> scaling.maximumConcurrency(2)));

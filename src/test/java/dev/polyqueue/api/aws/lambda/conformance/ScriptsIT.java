@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Scripts;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Contract(
         value = {"6", "8.9"},
         evidence = Evidence.ASSUMED)
-@Slow
+@Extended
 class ScriptsIT {
 
     private static FunctionEndpoint functions;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Scripts;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
         value = {"1.8", "1.9", "2"},
         evidence = Evidence.OBSERVED)
 @Order(1)
-@Slow
+@Extended
 class AwsCliIT {
 
     @Test
