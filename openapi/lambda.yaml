@@ -714,13 +714,13 @@ components:
           type: object
           description: Stored, but has no effect
           properties:
-            Metrics: {type: array, items: {type: string}}
+            Metrics: {type: array, items: {type: string, enum: [EventCount]}}
         ProvisionedPollerConfig:
           type: object
           description: With either number, a FIFO queue can have a batching window and batches above 10. It has no other effect
           properties:
-            MinimumPollers: {type: integer}
-            MaximumPollers: {type: integer}
+            MinimumPollers: {type: integer, minimum: 2, maximum: 200}
+            MaximumPollers: {type: integer, minimum: 2, maximum: 10000}
     MappingMembers:
       allOf:
         - type: object

@@ -53,6 +53,9 @@ class LambdaMistakesTest {
             {queue: q, FilterCriteria: ^{Filters: [{Pattern: {body: a}}]}} | Invalid filter pattern definition
             {queue: q, FilterCriteria: ^{Filters: [{Pattern: "{"}]}}    | Invalid filter pattern definition
             {queue: q, ScalingConfig: ^{MaximumConcurrency: 1}}         | MaximumConcurrency must be from 2 to 1000
+            {queue: q, ProvisionedPollerConfig: ^{MinimumPollers: 1}}   | MinimumPollers must be from 2 to 200, not 1
+            {queue: q, ProvisionedPollerConfig: {^PollerGroupName: g}}  | unknown key "PollerGroupName"
+            {queue: q, MetricsConfig: ^{Metrics: [KafkaMetrics]}}       | may only contain EventCount
             {queue: q, Tags: ^{"": x}}                                  | between 1 and 128 characters
             """)
     void aMistakeInATriggerIsReportedAtItsValue(String triggers, String text) {

@@ -610,6 +610,12 @@ class TemplatesIT {
     void aFifoTriggerInProvisionedModeGetsLargeBatches(String file) {
         String batching = "BatchSize: 12, MaximumBatchingWindowInSeconds: 300";
         assertThat(declare(file.formatted(batching), Map.of()).toString()).contains("not supported for FIFO queues");
+        assertThat(declare(file.formatted("ProvisionedPollerConfig: {MinimumPollers: 5000}"), Map.of())
+                        .toString())
+                .contains("MinimumPollers must be from 2 to 200");
+        assertThat(declare(file.formatted("MetricsConfig: {Metrics: [ErrorCount]}"), Map.of())
+                        .toString())
+                .contains("may only contain EventCount");
         ok(declare(file.formatted(batching + ", ProvisionedPollerConfig: {MinimumPollers: 2}"), Map.of()));
         List<String> bodies = IntStream.range(0, 12).mapToObj(Integer::toString).toList();
         bodies.forEach(body -> tools.sqs.sendMessage(message -> message.queueUrl(urlOf("q.fifo"))

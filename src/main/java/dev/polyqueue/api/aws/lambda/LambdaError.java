@@ -24,6 +24,7 @@ public enum LambdaError {
     // with texts of our own
     MISSING_MEMBER("%s is required"),
     OUT_OF_RANGE("%s must be from %s to %s, not %s"),
+    POLLERS_OUT_OF_ORDER("MinimumPollers must not exceed MaximumPollers"),
     FIFO_BATCH_SIZE("BatchSize must be at most %s for a FIFO queue without ProvisionedPollerConfig, not %s"),
     UNKNOWN_VALUE("%s may only contain %s, not %s"),
     TOO_MANY("%s may have at most %s entries"),

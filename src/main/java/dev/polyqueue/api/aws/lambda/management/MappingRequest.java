@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 
 /** The body of CreateEventSourceMapping, and of UpdateEventSourceMapping, which ignores the source and the tags. */
@@ -30,8 +31,22 @@ record MappingRequest(
         @Nullable ScalingConfig scalingConfig,
         @JsonProperty("KMSKeyArn") @Nullable String kmsKeyArn,
         @Nullable MetricsConfig metricsConfig,
-        @Nullable ProvisionedPollerConfig provisionedPollerConfig,
+        @Nullable Pollers provisionedPollerConfig,
         @JsonAnySetter Map<String, JsonNode> others) {
+
+    /** @param pollerGroupName only for Kafka */
+    record Pollers(
+            @Nullable Integer minimumPollers,
+            @Nullable Integer maximumPollers,
+            @Nullable String pollerGroupName) {
+
+        ProvisionedPollerConfig forSqs() {
+            if (StringUtils.hasLength(pollerGroupName)) {
+                throw LambdaError.NOT_FOR_SQS.exception("PollerGroupName");
+            }
+            return new ProvisionedPollerConfig(minimumPollers, maximumPollers);
+        }
+    }
 
     /** The members for streams, Kafka, Amazon MQ and DocumentDB. */
     private static final List<String> NOT_FOR_SQS = List.of(
@@ -76,6 +91,6 @@ record MappingRequest(
                 scalingConfig,
                 kmsKeyArn,
                 metricsConfig,
-                provisionedPollerConfig);
+                provisionedPollerConfig == null ? null : provisionedPollerConfig.forSqs());
     }
 }

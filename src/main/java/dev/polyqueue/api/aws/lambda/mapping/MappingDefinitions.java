@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class MappingDefinitions {
 
     private static final String REPORT_FAILURES = "ReportBatchItemFailures";
-    private static final List<String> KNOWN_METRICS = List.of("EventCount", "ErrorCount", "KafkaMetrics");
+
+    /** The others are only for Kafka. */
+    private static final List<String> KNOWN_METRICS = List.of("EventCount");
 
     /** The default, and the limit without a window, or for a FIFO queue without provisioned mode. */
     private static final int SMALL_BATCH = 10;
@@ -41,6 +43,8 @@ public final class MappingDefinitions {
     private static final int MAX_FILTERS = 10;
     private static final int MAX_PATTERN_CHARS = 4_096;
     private static final int MAX_KEY_ARN_CHARS = 2_048;
+    private static final int MIN_POLLERS = 2;
+    private static final int MAX_MINIMUM_POLLERS = 200;
     private static final int MAX_POLLERS = 10_000;
 
     // the keys of the definition's attributes
@@ -143,8 +147,13 @@ public final class MappingDefinitions {
         }
         ProvisionedPollerConfig pollers = members.provisionedPollerConfig();
         if (pollers != null) {
-            set(attributes, MINIMUM_POLLERS, inRange(MINIMUM_POLLERS, pollers.minimumPollers(), 1, MAX_POLLERS));
-            set(attributes, MAXIMUM_POLLERS, inRange(MAXIMUM_POLLERS, pollers.maximumPollers(), 1, MAX_POLLERS));
+            Integer minimum = inRange(MINIMUM_POLLERS, pollers.minimumPollers(), MIN_POLLERS, MAX_MINIMUM_POLLERS);
+            Integer maximum = inRange(MAXIMUM_POLLERS, pollers.maximumPollers(), MIN_POLLERS, MAX_POLLERS);
+            if (minimum != null && maximum != null && minimum > maximum) {
+                throw LambdaError.POLLERS_OUT_OF_ORDER.exception();
+            }
+            set(attributes, MINIMUM_POLLERS, minimum);
+            set(attributes, MAXIMUM_POLLERS, maximum);
         }
         return attributes;
     }

@@ -31,6 +31,7 @@ import software.amazon.awssdk.services.lambda.model.Filter;
 import software.amazon.awssdk.services.lambda.model.GetEventSourceMappingResponse;
 import software.amazon.awssdk.services.lambda.model.ListEventSourceMappingsRequest;
 import software.amazon.awssdk.services.lambda.model.ListEventSourceMappingsResponse;
+import software.amazon.awssdk.services.lambda.model.ProvisionedPollerConfig;
 
 class MappingApiIT {
 
@@ -247,6 +248,50 @@ class MappingApiIT {
                         request -> request.uuid(uuid).maximumBatchingWindowInSeconds(0)))
                 .startsWith("Maximum batch window in seconds must be greater than 0");
         assertThat(lambda.get(uuid).batchSize()).isEqualTo(10_000);
+    }
+
+    @Test
+    @Contract(value = "6", evidence = Evidence.DOCUMENTED)
+    void aQueueHasItsOwnRangesOfPollersAndNoneOfKafkasOptions() {
+        String uuid = lambda.create(request -> request.provisionedPollerConfig(
+                                pollers -> pollers.minimumPollers(200).maximumPollers(10_000))
+                        .metricsConfig(metrics -> metrics.metricsWithStrings("EventCount")))
+                .uuid();
+
+        Map.<String, Consumer<ProvisionedPollerConfig.Builder>>of(
+                        "MinimumPollers must be from 2 to 200, not 1", pollers -> pollers.minimumPollers(1),
+                        "MinimumPollers must be from 2 to 200, not 201", pollers -> pollers.minimumPollers(201),
+                        "MaximumPollers must be from 2 to 10000, not 1", pollers -> pollers.maximumPollers(1),
+                        "Unsupported PollerGroupName", pollers -> pollers.pollerGroupName("shared"))
+                .forEach((reason, pollers) -> {
+                    assertInvalid(() -> lambda.create(request -> request.provisionedPollerConfig(pollers)))
+                            .startsWith(reason);
+                    assertInvalid(() -> client.updateEventSourceMapping(
+                                    request -> request.uuid(uuid).provisionedPollerConfig(pollers)))
+                            .startsWith(reason);
+                });
+        for (String metric : List.of("ErrorCount", "KafkaMetrics")) {
+            assertInvalid(() -> lambda.create(
+                            request -> request.metricsConfig(metrics -> metrics.metricsWithStrings(metric))))
+                    .contains("may only contain EventCount");
+        }
+
+        assertThat(Management.uuids(client)).containsExactly(uuid);
+        assertThat(lambda.get(uuid).provisionedPollerConfig().minimumPollers()).isEqualTo(200);
+    }
+
+    @Test
+    @Contract(value = "6", evidence = Evidence.ASSUMED)
+    void theMinimumOfPollersCanEqualTheMaximumButNotExceedIt() {
+        assertInvalid(() -> lambda.create(request -> request.provisionedPollerConfig(
+                        pollers -> pollers.minimumPollers(3).maximumPollers(2))))
+                .isEqualTo("MinimumPollers must not exceed MaximumPollers");
+
+        String uuid = lambda.create(request -> request.provisionedPollerConfig(
+                        pollers -> pollers.minimumPollers(2).maximumPollers(2).pollerGroupName("")))
+                .uuid();
+
+        assertThat(lambda.get(uuid).provisionedPollerConfig().maximumPollers()).isEqualTo(2);
     }
 
     @Test
