@@ -4044,7 +4044,7 @@ components:
           description: "A readable name for that subscription: in SNS, its queue's name or, if it has no queue, its endpoint"
         endpoint:
           type: string
-          description: "The subscription's endpoint, without a password, or the phone number that was published to"
+          description: "The subscription's endpoint, without a password, or the phone number that was published to. A secured server also hides a URL's path and query"
         messageId:
           type: string
           description: The ID as the API shows it; absent if unknown
@@ -5554,6 +5554,7 @@ components:
           description: "Its name if the subscriber chose one, otherwise its queue or endpoint"
         endpoint:
           type: string
+          description: "Its address. A URL has no login, and `****` in place of its path and query"
         format:
           type: string
           description: The format in which messages are delivered

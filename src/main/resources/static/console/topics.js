@@ -453,6 +453,7 @@ export class TopicScreen extends Component {
       a({ href: address({ queue: { ...target, api: this.api.queues, key: target.name } }) }, target.name);
     const elsewhere =
       queue && (queue.account !== account || queue.region !== region) && `${queue.account} · ${queue.region}`;
+    const needsName = label === name || endpoint.endsWith('/****'); // masked URLs look alike
     const { delivered, skipped, failed } = subscription.counts;
     const isOpen = this.state.opened === name;
     return [
@@ -461,7 +462,7 @@ export class TopicScreen extends Component {
         td(
           { class: 'name' },
           div(queue ? link(queue) : code(endpoint)),
-          div(small([label === name && name, elsewhere, format].filter(Boolean).join(' · '))),
+          div(small([needsName && name, elsewhere, format].filter(Boolean).join(' · '))),
           div(
             { class: 'narrow' },
             Object.entries({ delivered, skipped, failed }).map(([outcome, value]) =>

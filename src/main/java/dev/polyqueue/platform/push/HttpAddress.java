@@ -101,8 +101,12 @@ public record HttpAddress(URI url, String host, int port) {
         return url.getScheme() + "://" + hostAndPort(url);
     }
 
-    /** The URL without the user information and the query string, which often holds a token. */
-    public String withoutCredentials() {
-        return origin() + url.getRawPath();
+    /**
+     * The URL for an exported queue file: without the user information and the query string, which often holds a token.
+     *
+     * @param isSecured whether the server is. Its viewers can export, so it hides the path too
+     */
+    public String exported(boolean isSecured) {
+        return isSecured ? withoutSecrets(url.toString()) : origin() + url.getRawPath();
     }
 }

@@ -70,7 +70,7 @@ public final class PushLog {
                 .formatted(
                         push.subscription().name(),
                         push.topic().key().name(),
-                        HttpAddress.withoutPassword(
+                        HttpAddress.withoutSecrets(
                                 push.subscription().endpoint().address()),
                         reason);
         warnings.add(push.topic().account(), warning);

@@ -135,7 +135,7 @@ class OverviewIT {
                         "queue billing > consumerGroup review",
                         "consumerGroup review > deadLetterQueue review-dlq",
                         "topic news > queue mails",
-                        "topic news > endpoint http://localhost:1/news");
+                        "topic news > endpoint http://localhost:1/****");
         // The console does not wait for a slow count
         await().untilAsserted(() -> assertThat(
                         client.read("/diagram").at("/nodes").valueStream())

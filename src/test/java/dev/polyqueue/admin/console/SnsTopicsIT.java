@@ -3,12 +3,14 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,6 +21,9 @@ class SnsTopicsIT {
     private final Sns sns = Sns.newAccount();
     private final ConsoleClient client = new ConsoleClient(sns.server);
     private final String topic = sns.topic();
+
+    @AutoClose
+    private final Receiver receiver = new Receiver();
 
     @Test
     void aSubscriptionSaysWhyItDidNotGetAMessage() {
@@ -84,12 +89,15 @@ class SnsTopicsIT {
 
     @Test
     void aPendingSubscriptionShowsNoSecretAndCanBeConfirmed() {
-        String subscription = sns.subscribe(topic, "https", "https://user:hunter2@localhost:1/hook", Map.of());
+        String endpoint = receiver.url().replace("//", "//user:hunter2@") + "/hunter2?token=hunter2";
+        String subscription = sns.subscribe(topic, "http", endpoint, Map.of());
 
-        assertThat(send("GET", "", "").body()).contains("localhost:1/hook").doesNotContain("hunter2", "Token");
+        assertThat(send("GET", "", "").body())
+                .contains(receiver.url() + "/****")
+                .doesNotContain("hunter2", "Token");
         assertThat(client.sendJson("GET", "/_polyqueue/diagram?account=" + sns.account, "")
                         .body())
-                .contains("localhost:1/hook")
+                .contains(receiver.url() + "/****")
                 .doesNotContain("hunter2");
 
         send("POST", "/subscriptions/" + Sns.nameOf(subscription) + "/confirmation", "");
@@ -99,6 +107,23 @@ class SnsTopicsIT {
         assertThat(client.sendJson("GET", "/?Action=Unsubscribe&SubscriptionArn=" + subscription, "")
                         .statusCode())
                 .isEqualTo(403);
+    }
+
+    @Test
+    void onlyTheConsoleHidesAnEndpointWhereNobodyLogsIn() {
+        String first = receiver.url() + "/first?token=1";
+        String second = receiver.url() + "/second";
+        String subscription = sns.subscribe(topic, "http", first, Map.of());
+        sns.subscribe(topic, "http", second, Map.of());
+        sns.subscribe(topic, "email", "someone@example.com", Map.of());
+        sns.publish(topic, "Hello");
+
+        assertThat(json("").at("/subscriptions").findValuesAsString("endpoint"))
+                .containsExactly(receiver.url() + "/****", receiver.url() + "/****", "someone@example.com");
+        assertThat(send("GET", "/subscriptions/" + Sns.nameOf(subscription) + "/events", "")
+                        .body())
+                .contains(first)
+                .doesNotContain(second);
     }
 
     @Test

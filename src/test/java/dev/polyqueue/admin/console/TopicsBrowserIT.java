@@ -7,9 +7,13 @@ import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
@@ -29,6 +33,10 @@ class TopicsBrowserIT {
 
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());
 
+    /** Holds a port without listening on it. */
+    @AutoClose
+    private final Socket refusing = new Socket();
+
     @BeforeAll
     static void start() {
         pages = new ConsolePages(TestServer.shared());
@@ -42,7 +50,9 @@ class TopicsBrowserIT {
     }
 
     @Test
-    void aTopicShowsWhyPushesToASubscriptionFail() {
+    void aTopicShowsWhyPushesToASubscriptionFail() throws IOException {
+        refusing.bind(new InetSocketAddress("127.0.0.1", 0));
+        String origin = "http://127.0.0.1:" + refusing.getLocalPort();
         String name = "news-" + client.account;
         client.sendJson("POST", "/_polyqueue/queues?api=MNS", "{\"name\": \"%s\"}".formatted(name));
         client.sendJson("POST", "/_polyqueue/topics?api=MNS", "{\"name\": \"other-%s\"}".formatted(client.account));
@@ -61,10 +71,10 @@ class TopicsBrowserIT {
         pages.see(By.linkText(name));
         subscribe("to-web", "nowhere");
         pages.seeText("nowhere");
-        pages.fill("Endpoint", "http://localhost:1/hook");
+        pages.fill("Endpoint", origin + "/hook?token=1");
         pages.picture("subscription");
         pages.press("Create");
-        pages.seeText("http://localhost:1/hook");
+        pages.seeText(origin + "/****");
         pages.press("Publish message");
         pages.seeText("Recipients: every subscription whose filter matches (");
         pages.fill("Body", "Hello");

@@ -52,7 +52,7 @@ class PushLogTest {
         assertThat(log.lines()).hasSize(2);
         assertThat(warnings.of(List.of("1")))
                 .containsExactly(
-                        "Cannot push messages to subscription s1 on topic t at http://s1/: it answered 500",
+                        "Cannot push messages to subscription s1 on topic t at http://s1: it answered 500",
                         "Messages from topic t to subscription s1 were dropped after their last delivery attempt");
     }
 
@@ -68,8 +68,8 @@ class PushLogTest {
         pushLog.succeeded(push(3));
         assertThat(log.lines())
                 .containsExactly(
-                        "WARN Cannot push messages to subscription s1 on topic t at http://s1/: it answered 500",
-                        "WARN Cannot push messages to subscription s2 on topic t at http://s2/: unknown host",
+                        "WARN Cannot push messages to subscription s1 on topic t at http://s1: it answered 500",
+                        "WARN Cannot push messages to subscription s2 on topic t at http://s2: unknown host",
                         "INFO Pushes to subscription s1 on topic t are succeeding again");
     }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name in SNS, the last part of its ARN
  * @param label its name if the subscriber chose one, otherwise its queue or endpoint
+ * @param endpoint its address. A URL has no login, and {@code ****} in place of its path and query
  * @param format the format in which messages are delivered
  * @param filter its filter policy or tag; absent if it receives all messages
  * @param pending whether the subscription is waiting to be confirmed

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *     selects one. In SNS, the last part of its ARN
  * @param subscriptionName a readable name for that subscription: in SNS, its queue's name or, if it has no queue, its
  *     endpoint
- * @param endpoint the subscription's endpoint, without a password, or the phone number that was published to
+ * @param endpoint the subscription's endpoint, without a password, or the phone number that was published to. A
+ *     secured server also hides a URL's path and query
  * @param messageId the ID as the API shows it; absent if unknown
  * @param messageGroup the message group or, in OCI, the channel
  * @param body absent if the message was sent before the server started
@@ -122,7 +123,7 @@ public record EventView(
                 subscription == null ? null : subscription.name(),
                 subscription == null ? null : names.name((InTopic) source, subscription),
                 subscription != null
-                        ? SourceNameResolver.endpoint(subscription)
+                        ? names.endpoint(subscription)
                         : source instanceof ToPhone to ? to.phoneNumber() : null,
                 names.messageId(event),
                 message.messageGroup(),

@@ -16,6 +16,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.platform.http.AccessControl;
 import dev.polyqueue.platform.push.HttpAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -43,9 +44,11 @@ public final class SourceNameResolver {
 
     private final ApiRegistry apis;
     private final Map<Provider, PushSender> senders;
+    private final AccessControl access;
 
-    SourceNameResolver(ApiRegistry apis, List<PushSender> senders) {
+    SourceNameResolver(ApiRegistry apis, List<PushSender> senders, AccessControl access) {
         this.apis = apis;
+        this.access = access;
         this.senders = senders.stream().collect(Collectors.toMap(PushSender::provider, sender -> sender));
     }
 
@@ -206,8 +209,10 @@ public final class SourceNameResolver {
         return queue != null ? queue : endpoint(subscription);
     }
 
-    static String endpoint(Subscription subscription) {
-        return HttpAddress.withoutPassword(subscription.endpoint().address());
+    /** Tests tell endpoints apart by their paths, but a secured server's viewers must not see those. */
+    String endpoint(Subscription subscription) {
+        String address = subscription.endpoint().address();
+        return access.isSecured() ? HttpAddress.withoutSecrets(address) : HttpAddress.withoutPassword(address);
     }
 
     /** Whether the text is the subscription's name, endpoint or ARN, or the name of its queue or function. */

@@ -20,6 +20,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
 import java.util.Map;
@@ -67,14 +68,17 @@ class MnsTopicAdminAdapter implements TopicAdminAdapter {
 
     @Override
     public SubscriptionDescription describe(Topic topic, Subscription subscription) {
+        String endpoint = HttpAddress.withoutSecrets(subscription.endpoint().address());
+        Map<String, String> attributes = XmlBinder.texts(SubscribeRequest.of(subscription));
+        attributes.put(DeclaredSubscription.ENDPOINT, endpoint);
         return new SubscriptionDescription(
                 subscription.name(),
-                subscription.endpoint().address(),
+                endpoint,
                 subscription.format(),
                 subscription.definition().tag(),
                 false,
                 null,
-                XmlBinder.texts(SubscribeRequest.of(subscription)));
+                attributes);
     }
 
     @Override

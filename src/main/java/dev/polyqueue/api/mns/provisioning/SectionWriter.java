@@ -13,6 +13,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.platform.http.AccessControl;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.ArchivePeriod;
@@ -67,7 +68,8 @@ record SectionWriter(MnsSettings settings, EngineServices engine) {
         String endpoint = queue != null
                 ? "acs:mns:%s:%s:queues/%s".formatted(topic.key().region(), settings.account(), queue)
                 : HttpAddress.of(actual.endpoint())
-                        .map(HttpAddress::withoutCredentials)
+                        .map(url -> url.exported(
+                                engine.beans().getBean(AccessControl.class).isSecured()))
                         .orElse(actual.endpoint());
         return new FileEntry()
                 .put(SectionReader.NAME, subscription.name())

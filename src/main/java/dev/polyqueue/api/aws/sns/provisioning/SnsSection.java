@@ -6,6 +6,7 @@ import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.http.AccessControl;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
@@ -47,7 +48,8 @@ public final class SnsSection implements ApiSection {
     public FileEntry write(@Nullable String account, EngineServices engine) {
         AwsSettings settings = engine.beans().getBean(AwsSettings.class);
         String owner = Objects.requireNonNullElse(account, settings.account());
-        return new FileEntry().putEntries(TOPICS, new TopicWriter(settings, engine.topics()).write(owner));
+        AccessControl access = engine.beans().getBean(AccessControl.class);
+        return new FileEntry().putEntries(TOPICS, new TopicWriter(settings, engine.topics(), access).write(owner));
     }
 
     @Override

@@ -119,7 +119,7 @@ class SnsTopicAdminAdapter implements TopicAdminAdapter {
         shown.keySet().retainAll(POLICIES);
         shown.put(RAW, Boolean.toString(attributes.raw()));
         shown.put(FILTER_POLICY_SCOPE, attributes.filterScope().wireName());
-        String endpoint = HttpAddress.withoutPassword(subscription.endpoint().address());
+        String endpoint = HttpAddress.withoutSecrets(subscription.endpoint().address());
         return new SubscriptionDescription(
                 Objects.requireNonNullElse(subscription.endpoint().queue(), endpoint),
                 endpoint,

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.http.AccessControl;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.provisioning.FileEntry;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes topics and subscriptions in the format that {@link TopicReader} reads. */
-record TopicWriter(AwsSettings settings, TopicService topics) {
+record TopicWriter(AwsSettings settings, TopicService topics, AccessControl access) {
 
     /** The order of the numbers that {@link #distinct} adds, so that a second export keeps them. */
     private static final Comparator<String> SHORTEST_FIRST =
@@ -74,7 +75,7 @@ record TopicWriter(AwsSettings settings, TopicService topics) {
         } else {
             String address = subscription.endpoint().address();
             String endpoint = HttpAddress.of(address)
-                    .map(url -> distinct(url.withoutCredentials(), urls))
+                    .map(url -> distinct(url.exported(access.isSecured()), urls))
                     .orElse(address);
             entry.put(SubscriptionAttributes.PROTOCOL, attributes.protocol().wireName())
                     .put(SubscriptionReader.ENDPOINT, moved(topic, endpoint));
