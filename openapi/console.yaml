@@ -2024,6 +2024,13 @@ paths:
           type:
           - string
           - "null"
+      - name: endMark
+        in: query
+        description: "Whether a whole export ends with an empty line, which an import ignores. Behind a proxy that speaks HTTP/1.0 to the server, only its absence shows that an export was cut off"
+        required: false
+        schema:
+          type: boolean
+          default: false
       - $ref: "#/components/parameters/Search"
       - $ref: "#/components/parameters/State"
       - $ref: "#/components/parameters/SentAfter"

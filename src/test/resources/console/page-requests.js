@@ -24,6 +24,10 @@ window.fetch = async (address, options = {}) => {
       requests.losing = null;
       throw new TypeError('Failed to fetch');
     }
+    if (requests.arrivingLines !== undefined && line.endsWith('/export')) {
+      const lines = (await response.text()).split(/(?<=\n)/);
+      return new Response(lines.slice(0, requests.arrivingLines).join(''), response);
+    }
     if (pressAgain) {
       requests.status = response.status;
       requests.isReplayed = response.headers.has('Idempotent-Replayed');

@@ -13,16 +13,21 @@ const TIMEOUT = 3_600_000;
  * Downloads selected messages. A plain link could neither count them nor report a failure.
  *
  * @param {Pick<QueueProps, 'queue' | 'report'>} place
- * @param {string} link
+ * @param {string} link asks for the end mark, because a proxy can end a response early without any error
  * @param {number} selected
  */
 export async function exportSelected({ queue, report }, link, selected) {
-  const file = await exchange(link, { headers: sessionHeaders(), timeout: TIMEOUT });
+  const answer = await exchange(link, { headers: sessionHeaders(), timeout: TIMEOUT });
+  const end = await answer.slice(-ERROR_BYTES).text();
   // Only the last line can say that the server failed halfway
-  const [failure] = (await file.slice(-ERROR_BYTES).text()).match(/^{"error":.*/m) ?? [];
+  const [failure] = end.match(/^{"error":.*}$/m) ?? [];
   if (failure) {
     throw new Error(JSON.parse(failure).error);
   }
+  if (end !== '\n' && !end.endsWith('\n\n')) {
+    throw new Error('The export was cut off. Export the messages again');
+  }
+  const file = answer.slice(0, -1, answer.type);
   const lines = await countLines(file);
   if (lines > 0) {
     const href = URL.createObjectURL(file);

@@ -409,7 +409,7 @@ export class MessageList extends Component {
     const parameters = { group: group.name, ...(all ? { except: this.except() } : { messages: keys.join() }) };
     const run = async () => {
       const selection = await all;
-      const link = api.link('/export', { ...parameters, selection: selection?.id });
+      const link = api.link('/export', { ...parameters, selection: selection?.id, endMark: true });
       await exportSelected(this.props, link, selection ? selection.selected - chosen.size : keys.length);
     };
     return api.link('/export', parameters).length < MAX_LINK && h(Action, { label: 'Export', run });

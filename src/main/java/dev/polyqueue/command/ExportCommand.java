@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,9 +40,11 @@ final class ExportCommand extends ServerCommand {
         terminal.interruption().explain("The export has stopped, and is incomplete.");
         Target target = queue.findGroup(console, name);
         Filter filter = filters.resolve(target::now, Map.of());
+        Map<String, String> parameters = new LinkedHashMap<>(filter.parameters());
+        parameters.put("endMark", "true");
         ExportFile file = new ExportFile(terminal.data());
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            console.download(target.path("/export", filter.parameters()), LineReader.MEDIA_TYPE, TIMEOUT, response -> {
+            console.download(target.path("/export", parameters), LineReader.MEDIA_TYPE, TIMEOUT, response -> {
                 terminal.interruption().cleanUpWith(file::endAsIncomplete);
                 try (Reader body = reader(response.getInputStream())) {
                     copy(new LineReader(body), file, progress);
@@ -70,7 +73,7 @@ final class ExportCommand extends ServerCommand {
     }
 
     private void copy(LineReader lines, ExportFile file, ProgressLine progress) throws IOException {
-        for (String line = lines.next(); line != null; line = lines.next()) {
+        for (String line = next(lines); !line.isEmpty(); line = next(lines)) {
             file.write(line); // even the error, so that an import notices it
             if (line.startsWith(ExportFile.ERROR)) {
                 file.end();
@@ -80,5 +83,14 @@ final class ExportCommand extends ServerCommand {
             progress.show("Exported " + ++written);
         }
         file.end();
+    }
+
+    /** Returns a whole line, which is empty at the end. A proxy can end a response early without any error. */
+    private static String next(LineReader lines) throws IOException {
+        String line = lines.next();
+        if (line == null || !lines.hadLineFeed()) {
+            throw new CommandException("The server's answer was cut off.");
+        }
+        return line;
     }
 }

@@ -17,6 +17,7 @@ final class LineReader {
     private int position;
     private int end;
     private long number;
+    private boolean hadLineFeed;
 
     LineReader(Reader source) {
         this.source = source;
@@ -25,6 +26,11 @@ final class LineReader {
     /** The number of the line that was read last, from 1. */
     long number() {
         return number;
+    }
+
+    /** Whether the line that was read last had a line feed, which only the source's last line can lack. */
+    boolean hadLineFeed() {
+        return hadLineFeed;
     }
 
     /** Returns a line without its line feed, or null at the end. */
@@ -43,9 +49,11 @@ final class LineReader {
             if (position < end) {
                 position++;
                 number++;
+                hadLineFeed = true;
                 return line.toString();
             }
         }
+        hadLineFeed = false;
         if (line.isEmpty()) {
             return null;
         }

@@ -30,8 +30,13 @@ final class PageRequests {
         run("requests.failing = arguments[0]", pattern);
     }
 
+    /** Ends exports early and without an error, as a proxy can when the server dies. */
+    void cutExportsAfter(int lines) {
+        run("requests.arrivingLines = arguments[0]", lines);
+    }
+
     void recover() {
-        run("requests.failing = null");
+        run("requests.failing = null; delete requests.arrivingLines");
     }
 
     /**

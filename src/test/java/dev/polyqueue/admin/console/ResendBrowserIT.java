@@ -182,6 +182,19 @@ class ResendBrowserIT {
     }
 
     @Test
+    void anExportThatIsCutOffFails() {
+        client.send(client.createQueue("orders"), "a", "b");
+        pages.open(client.pathOf("orders"));
+        pages.see(By.cssSelector("thead .choice input")).click();
+        new PageRequests(pages).cutExportsAfter(1);
+
+        pages.press("Export");
+
+        pages.seeText("The export was cut off");
+        pages.seeNoText("Exported");
+    }
+
+    @Test
     void anExportSaysHowManyOfTheTickedMessagesWereStillThere() {
         String queue = client.createQueue("orders");
         client.send(queue, "a", "b", "c", "d");

@@ -12,6 +12,8 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,20 @@ class TransferIT {
                         .stringValue())
                 .isEqualTo(body);
         assertThat(bodies("/to/messages")).contains("second");
+    }
+
+    @Test
+    void anExportIsAsciiSoThatNoCodePageChangesIt() {
+        String text = "Zürich 東京 🙂";
+        client.sendWithAttribute(client.createQueue("from"), text, "city", text);
+        client.createQueue("to");
+
+        String file = export("/from/export").body();
+        load("/to/import", new String(file.getBytes(StandardCharsets.UTF_8), Charset.forName("IBM437")));
+
+        assertThat(file).isASCII().contains("rich ");
+        assertThat(bodies("/to/messages?attribute.city=" + ConsoleClient.encode(text)))
+                .containsExactly(text);
     }
 
     @Test

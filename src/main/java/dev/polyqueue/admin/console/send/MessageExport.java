@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.apache.commons.lang3.ArrayUtils;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Produces the chunks of an export file, with one JSON message per line and no message twice. */
@@ -25,7 +28,9 @@ final class MessageExport implements AutoCloseable {
     record Step(List<FoundMessage> messages, boolean isLast) {}
 
     private static final FailureLog failures = new FailureLog(MessageExport.class);
-    private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** Writes ASCII, which survives a shell that decodes a program's output in a code page. */
+    private static final ObjectWriter JSON = JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
     private final Source source;
     private final Predicate<Message> isWanted;
@@ -55,6 +60,11 @@ final class MessageExport implements AutoCloseable {
     /** Returns the next chunk, which may have no lines. Returns an empty optional at the end of the file. */
     Optional<byte[]> nextChunk() {
         return finished ? Optional.empty() : lines(source.next());
+    }
+
+    /** Like {@link #nextChunk}, but a whole file ends with an empty line. */
+    Optional<byte[]> nextChunkWithEndMark() {
+        return nextChunk().map(chunk -> finished ? ArrayUtils.add(chunk, (byte) '\n') : chunk);
     }
 
     private Optional<byte[]> lines(Step step) {

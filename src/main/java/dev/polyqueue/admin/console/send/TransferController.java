@@ -17,6 +17,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ContentDisposition;
@@ -73,6 +74,8 @@ class TransferController {
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      * @param messages the {@code key} of each message to download, separated by commas. Default: all matching messages
      * @param selection the {@code id} from {@code createSelection}, in place of filters
+     * @param endMark whether a whole export ends with an empty line, which an import ignores. Behind a proxy that
+     *     speaks HTTP/1.0 to the server, only its absence shows that an export was cut off
      */
     @GetMapping("/export")
     void exportMessages(
@@ -81,11 +84,14 @@ class TransferController {
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String messages,
             @RequestParam(required = false) @Nullable String selection,
+            @RequestParam(defaultValue = "false") boolean endMark,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
         Queue queue = catalog.find(reference);
-        MessageExport export = exports.export(queue, group, parameters, messages, selection);
+        Map<String, String> filters = new LinkedHashMap<>(parameters);
+        filters.remove("endMark");
+        MessageExport export = exports.export(queue, group, filters, messages, selection);
         Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
         response.setContentType(LINES);
         response.setHeader(
@@ -94,10 +100,14 @@ class TransferController {
                         .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
                         .build()
                         .toString());
-        StreamedResponse.begin(request, () -> readPool.submit(export::nextChunk).exceptionally(export::failure), () -> {
-            memory.close();
-            export.close();
-        });
+        StreamedResponse.begin(
+                request,
+                () -> readPool.submit(endMark ? export::nextChunkWithEndMark : export::nextChunk)
+                        .exceptionally(export::failure),
+                () -> {
+                    memory.close();
+                    export.close();
+                });
     }
 
     /**
