@@ -59,6 +59,12 @@ public final class Commands {
     }
 
     static int run(Class<?> application, List<String> arguments, Terminal terminal) {
+        try {
+            arguments.forEach(argument -> terminal.requireDecoded("An argument", argument));
+        } catch (CommandException undecoded) {
+            terminal.error(String.valueOf(undecoded.getMessage()));
+            return ExitCode.USAGE;
+        }
         CommandLine line = new CommandLine(new Commands());
         // Inspecting a command's options is slow, so the others are added only to suggest one
         if (!arguments.isEmpty() && NAMES.contains(arguments.getFirst())) {

@@ -33,8 +33,8 @@ final class Interruption {
         consequence = text;
     }
 
-    /** @param action runs when the process ends, while the command may still be working */
-    void cleanUpWith(Runnable action) {
+    /** @param action runs when the process ends, while the command may still be working; null for none */
+    void cleanUpWith(@Nullable Runnable action) {
         cleanup = action;
     }
 

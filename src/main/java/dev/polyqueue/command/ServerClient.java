@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -23,8 +25,10 @@ import tools.jackson.databind.node.MissingNode;
  * newer client, also limits the wait for a response's body.
  *
  * @param authorization the header's value; null without a login
+ * @param sockets for HTTPS; null to trust the certificates that Java does
  */
-record ServerClient(URI url, @Nullable String authorization) {
+record ServerClient(
+        URI url, @Nullable String authorization, @Nullable SSLSocketFactory sockets) {
 
     static final String JSON = "application/json";
 
@@ -117,7 +121,7 @@ record ServerClient(URI url, @Nullable String authorization) {
         } catch (SSLException failure) {
             throw new CommandException(
                     "Cannot connect securely to " + url + ": " + failure.getMessage() + ". To trust your own"
-                            + " certificate, add -Djavax.net.ssl.trustStore=<file>",
+                            + " certificate, add --ca-file <PEM file>",
                     failure);
         } catch (IOException failure) {
             throw new CommandException("No answer from " + url + ": " + failure, failure);
@@ -131,6 +135,9 @@ record ServerClient(URI url, @Nullable String authorization) {
     private HttpURLConnection open(Request request) throws IOException {
         HttpURLConnection connection = (HttpURLConnection)
                 URI.create(url + "/_polyqueue" + request.path()).toURL().openConnection();
+        if (sockets != null && connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(sockets);
+        }
         connection.setRequestMethod(request.method());
         connection.setConnectTimeout(Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
         connection.setReadTimeout(Math.toIntExact(request.timeout().toMillis()));

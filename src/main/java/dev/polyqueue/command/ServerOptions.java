@@ -1,9 +1,7 @@
 package dev.polyqueue.command;
 
-import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.text.TextFile;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -11,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -28,7 +27,10 @@ final class ServerOptions {
     @Nullable
     String url;
 
-    @Option(names = "--user", paramLabel = "<name>", description = "The user to log in as. Default: POLYQUEUE_USER")
+    @Option(
+            names = "--user",
+            paramLabel = "<name>",
+            description = "The user to log in as. Default: the login in POLYQUEUE_URL, or POLYQUEUE_USER")
     @Nullable
     String user;
 
@@ -39,6 +41,14 @@ final class ServerOptions {
                     + " a prompt")
     @Nullable
     String passwordFile;
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "<file>",
+            description = "A PEM file with the only certificates to trust. Default: POLYQUEUE_CA_FILE, or those that"
+                    + " Java trusts")
+    @Nullable
+    String caFile;
 
     @Option(names = "--json", description = "Print the result as JSON")
     boolean json;
@@ -51,18 +61,26 @@ final class ServerOptions {
 
     /** Asks for the password if necessary, but sends nothing yet. */
     ServerClient connect() {
-        URI server = server(orVariable(url, "POLYQUEUE_URL").orElse(DEFAULT_URL));
-        Optional<String> userName = orVariable(user, "POLYQUEUE_USER");
+        ServerUrl server = ServerUrl.parse(orVariable(url, "POLYQUEUE_URL").orElse(DEFAULT_URL));
+        if (url != null && server.hasLogin()) {
+            throw new CommandException(
+                    "--url must not contain a login, which others could read there. Put it in POLYQUEUE_URL");
+        }
+        SSLSocketFactory sockets =
+                orVariable(caFile, "POLYQUEUE_CA_FILE").map(CaFile::sockets).orElse(null);
+        Optional<String> userName =
+                Optional.ofNullable(user).or(server::user).or(() -> terminal.variable("POLYQUEUE_USER"));
         if (userName.filter(name -> name.contains(":")).isPresent()) { // not repeated, because a password may follow
             throw new CommandException(
                     "The user name must not contain a colon. For the password, set POLYQUEUE_PASSWORD, or use --password-file");
         }
         return new ServerClient(
-                server,
-                userName.map(name -> name + ":" + password(name))
+                server.address(),
+                userName.map(name -> name + ":" + password(name, server))
                         .map(login ->
                                 "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
-                        .orElse(null));
+                        .orElse(null),
+                sockets);
     }
 
     /** Prints the result for {@code --json}. It is ASCII, so that no text in it can control the terminal. */
@@ -79,6 +97,7 @@ final class ServerOptions {
         Optional.ofNullable(url).ifPresent(value -> given.addAll(List.of("--url", value)));
         Optional.ofNullable(user).ifPresent(value -> given.addAll(List.of("--user", value)));
         Optional.ofNullable(passwordFile).ifPresent(value -> given.addAll(List.of("--password-file", value)));
+        Optional.ofNullable(caFile).ifPresent(value -> given.addAll(List.of("--ca-file", value)));
         return given;
     }
 
@@ -95,24 +114,14 @@ final class ServerOptions {
         return Optional.ofNullable(option).or(() -> terminal.variable(variable));
     }
 
-    /** An invalid URL is not repeated, because it may contain a password. */
-    private static URI server(String text) {
-        HttpAddress address = HttpAddress.of(text.replaceFirst("/+$", ""))
-                .filter(found ->
-                        found.url().getRawQuery() == null && found.url().getRawFragment() == null)
-                .orElseThrow(() -> new CommandException("The server's URL must be like https://queues.example.com"));
-        if (address.hasUserInfo()) {
-            throw new CommandException("The server's URL must not contain a login. Use --user and POLYQUEUE_PASSWORD");
-        }
-        return address.url();
-    }
-
-    private String password(String name) {
-        return orVariable(passwordFile, "POLYQUEUE_PASSWORD_FILE")
+    /** The URL's password is only for the URL's user. */
+    private String password(String name, ServerUrl server) {
+        return Optional.ofNullable(passwordFile)
                 .map(ServerOptions::readPassword)
+                .or(() -> server.user().filter(name::equals).flatMap(_ -> server.password()))
+                .or(() -> terminal.variable("POLYQUEUE_PASSWORD_FILE").map(ServerOptions::readPassword))
                 .or(() -> terminal.variable("POLYQUEUE_PASSWORD"))
-                .or(() -> Optional.ofNullable(terminal.person())
-                        .map(person -> person.answer("Password for " + name + ": ", true)))
+                .or(() -> terminal.password("Password for " + name + ": "))
                 .orElseThrow(() -> new CommandException(
                         "There is no password for " + name + ". Set POLYQUEUE_PASSWORD, or use --password-file"));
     }

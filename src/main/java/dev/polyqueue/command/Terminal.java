@@ -10,6 +10,7 @@ import java.io.Writer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param isErrWatched whether {@code err} is a terminal, which it can be while {@code out} is a file
  * @param variables the environment variables
  * @param person null if no person is there to answer, as in a pipe or in CI
+ * @param passwordPrompt hides the answer, and also works while {@code out} is a file
  */
 record Terminal(
         PrintWriter out,
@@ -27,34 +29,39 @@ record Terminal(
         BooleanSupplier isErrWatched,
         Interruption interruption,
         Map<String, String> variables,
-        @Nullable Person person) {
+        @Nullable Person person,
+        Person passwordPrompt) {
+
+    /** What Java puts in place of bytes that are not valid in the locale's encoding. */
+    private static final char UNDECODED = '\uFFFD';
 
     /** Answers questions. */
     @FunctionalInterface
     interface Person {
 
-        /** Returns null at the end of the input. */
+        /** Returns null if there is no more input. */
         @Nullable
-        String answer(String question, boolean isSecret);
+        String answer(String question);
     }
 
     static Terminal ofProcess() {
         Console console = System.console();
         PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
+        Interruption interruption = Interruption.ofProcess(err);
         return new Terminal(
                 new PrintWriter(System.out, true, System.out.charset()),
                 err,
                 new FileOutputStream(FileDescriptor.out),
                 StandardError::isTerminal,
-                Interruption.ofProcess(err),
+                interruption,
                 System.getenv(),
-                console == null ? null : (question, isSecret) -> ask(console, question, isSecret));
+                console == null ? null : question -> console.readLine("%s", question),
+                question -> console == null
+                        ? ControllingTerminal.readPassword(question, interruption)
+                        : readPassword(console, question));
     }
 
-    private static @Nullable String ask(Console console, String question, boolean isSecret) {
-        if (!isSecret) {
-            return console.readLine("%s", question);
-        }
+    private static @Nullable String readPassword(Console console, String question) {
         char[] secret = console.readPassword("%s", question);
         return secret == null ? null : new String(secret);
     }
@@ -78,7 +85,7 @@ record Terminal(
         if (person == null) {
             throw new CommandException("Nothing was changed. There is no terminal to ask on, so add --yes.");
         }
-        String answer = person.answer(question + " [y/N] ", false);
+        String answer = person.answer(question + " [y/N] ");
         if (answer == null || !answer.strip().matches("(?i)y|yes")) {
             throw new CommandException("Nothing was changed.");
         }
@@ -89,8 +96,45 @@ record Terminal(
         return person == null ? new PrintWriter(Writer.nullWriter()) : out;
     }
 
-    /** A variable's value, unless it is unset or empty. */
+    /**
+     * A variable's value, unless it is unset or empty.
+     *
+     * @throws CommandException if Java could not decode it
+     */
     Optional<String> variable(String name) {
+        return rawVariable(name).map(value -> requireDecoded(name, value));
+    }
+
+    /**
+     * Asks for a password. Empty if nobody answers.
+     *
+     * @throws CommandException if Java could not decode it
+     */
+    Optional<String> password(String question) {
+        return Optional.ofNullable(passwordPrompt.answer(question))
+                .map(answer -> requireDecoded("The password", answer));
+    }
+
+    /**
+     * Returns the text, which the system has given to Java as bytes.
+     *
+     * @param what names it in the error, which leaves the text out because it may be a password
+     * @throws CommandException if Java could not decode it, as without {@code LANG}
+     */
+    String requireDecoded(String what, String text) {
+        if (text.indexOf(UNDECODED) < 0) {
+            return text;
+        }
+        String locale = Stream.of("LC_ALL", "LC_CTYPE", "LANG")
+                .flatMap(name -> rawVariable(name).stream())
+                .findFirst()
+                .orElse("C");
+        throw new CommandException(what + " has characters that Java cannot decode in the locale " + locale + " ("
+                + System.getProperty("native.encoding") + "). Set LC_ALL to an installed locale with their encoding,"
+                + " such as C.UTF-8");
+    }
+
+    private Optional<String> rawVariable(String name) {
         return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
     }
 }

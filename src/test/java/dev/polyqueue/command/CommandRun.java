@@ -32,7 +32,8 @@ public record CommandRun(int status, String out, String err) {
                 () -> person != null,
                 new Interruption(),
                 variables,
-                person == null ? null : (question, isSecret) -> person.apply(question));
+                person == null ? null : person::apply,
+                question -> person == null ? null : person.apply(question));
         int status = Commands.run(
                 PolyqueueApplication.class,
                 Stream.of(arguments).map(Object::toString).toList(),

@@ -126,7 +126,7 @@ class FailingServerTest {
     @Test
     void retriesEnd() {
         answers.addAll(List.of(LOOKUP, DROP));
-        ConsoleApi console = new ConsoleApi(new ServerClient(URI.create(url), null), Duration.ofMillis(150));
+        ConsoleApi console = new ConsoleApi(new ServerClient(URI.create(url), null, null), Duration.ofMillis(150));
         console.get("/lookup");
 
         assertThatThrownBy(() -> console.change("POST", "/x", null)).isInstanceOf(OutcomeUnknownException.class);
@@ -136,7 +136,7 @@ class FailingServerTest {
     @ValueSource(ints = {1, 16 << 20})
     void aServerThatNeitherReadsNorAnswersIsLeft(int bytes) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            ServerClient client = new ServerClient(URI.create("http://localhost:" + silent.getLocalPort()), null);
+            ServerClient client = new ServerClient(URI.create("http://localhost:" + silent.getLocalPort()), null, null);
             Request request = new Request("POST", "/x", Map.of(), new byte[bytes], Duration.ofMillis(200));
 
             assertThatThrownBy(() -> client.send(request)).hasMessageContaining("timed out");

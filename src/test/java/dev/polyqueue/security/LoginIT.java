@@ -3,6 +3,7 @@ package dev.polyqueue.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.command.CommandRun;
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.security.keys.UserDirectory;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +36,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Logins with passwords and with OpenID Connect, over HTTP and in a browser. */
 @Slow
@@ -57,7 +60,10 @@ class LoginIT {
         provider = new OpenIdProvider();
         server = TestServer.start(Stream.concat(
                         provider.settings(),
-                        Stream.of("polyqueue.keys-file=" + writeUsers(""), "polyqueue.forwarded-headers=true"))
+                        Stream.of(
+                                "polyqueue.keys-file=" + writeUsers(""),
+                                "polyqueue.forwarded-headers=true",
+                                "polyqueue.push.hosts=127.0.0.1"))
                 .toArray(String[]::new));
         provider.allow(server.url());
     }
@@ -284,6 +290,65 @@ class LoginIT {
                         line -> assertThat(line)
                                 .contains("user=olivia")
                                 .endsWith("action=create object=SQS_queue_two"));
+    }
+
+    @Test
+    void aViewerSeesNoEndpointsPasswordPathOrQuery() {
+        try (Receiver receiver = new Receiver().answering(500)) {
+            String host = "127.0.0.1:" + receiver.port();
+            String queues = """
+                    sns:
+                      topics:
+                        - name: news
+                          subscriptions:
+                            - {Protocol: http, Endpoint: "http://ci:hush-1@HOST/hush-2?token=hush-3"}
+                            - {Protocol: lambda, Endpoint: "arn:aws:lambda:us-east-1:000000000000:function:f"}
+                    mns: {topics: [{name: news, subscriptions: [{name: web, Endpoint: "http://HOST/hush-4?token=hush-5"}]}]}
+                    lambda: {functions: [{name: f, endpoint: "http://ci:hush-6@HOST/hush-7"}]}
+                    """.replace("HOST", host);
+            String account = "account=148148148148";
+            Response declared = send(
+                    TestUsers.OPERATOR,
+                    RawRequest.of("PUT", "/_polyqueue/accounts/148148148148")
+                            .withBody(
+                                    "application/json",
+                                    JsonMapper.shared().writeValueAsString(Map.of("queues", queues))));
+            assertThat(declared.status()).as(declared.text()).isBetween(200, 204);
+            UnaryOperator<String> read = path ->
+                    send(TestUsers.VIEWER, get("/_polyqueue" + path + account)).text();
+            for (String api : List.of("SNS", "MNS")) {
+                send(
+                        TestUsers.OPERATOR,
+                        RawRequest.of("POST", "/_polyqueue/topics/news/messages?api=" + api + "&" + account)
+                                .withBody("application/json", "{\"body\": \"a\"}"));
+                await().untilAsserted(() ->
+                        assertThat(read.apply("/events?type=pushFailed&")).containsPattern(api + "[^}]*" + host));
+            }
+
+            assertThat(List.of(
+                            "/topics?",
+                            "/topics/news?api=SNS&",
+                            "/topics/news?api=MNS&",
+                            "/topics/news/subscriptions/web/events?api=MNS&",
+                            "/diagram?",
+                            "/queue-file?",
+                            "/events?",
+                            "/warnings?"))
+                    .allSatisfy(path -> assertThat(read.apply(path))
+                            .contains(host + "/****")
+                            .doesNotContain("hush-"));
+            assertThat(read.apply("/report?")).doesNotContain("hush-");
+            assertThat(receiver.posts()).map(Receiver.Post::target).contains("/hush-2?token=hush-3");
+            send(TestUsers.OPERATOR, RawRequest.of("DELETE", "/_polyqueue/accounts/148148148148"));
+        }
+    }
+
+    @Test
+    void aCommandTakesItsLoginFromTheUrlAsTheTestClientsDo() {
+        String login = TestUsers.VIEWER + ":" + URLEncoder.encode(TestUsers.PASSWORD, StandardCharsets.UTF_8);
+
+        CommandRun.of(Map.of("POLYQUEUE_URL", server.url().replace("//", "//" + login + "@")), null, "queues")
+                .expect(0);
     }
 
     @Test

@@ -15,8 +15,9 @@ public final class ForeignVariables {
             // Common among LocalStack users, but they would turn on Spring Boot's debug logging
             "DEBUG",
             "TRACE",
-            // Settings of the test clients, which often share a shell or a CI job with the server
+            // Settings of the test clients and commands, which often share a shell or a CI job with the server
             "POLYQUEUE_URL",
+            "POLYQUEUE_CA_FILE",
             "POLYQUEUE_JAR",
             "POLYQUEUE_DOWNLOAD_URL",
             "POLYQUEUE_IMAGE",
