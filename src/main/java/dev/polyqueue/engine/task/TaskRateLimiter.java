@@ -25,7 +25,8 @@ final class TaskRateLimiter {
     /**
      * The state of one task, with times by the account's clock.
      *
-     * @param since when this server first saw the task, moved forward by each pause and back with the clock
+     * @param since when this server first saw the task or last fell behind it, moved forward by each pause and back
+     *     with the clock
      * @param moved its message count at that time
      * @param lastAt the latest reading of the clock
      * @param advancedTo the end of the latest advance. Time before it is never a pause
@@ -56,10 +57,11 @@ final class TaskRateLimiter {
             return new Allowance(Long.MAX_VALUE, clocks.applyAsLong(account));
         }
         Run run = current(account, task);
-        runs.put(task.id(), run);
         long first = run.moved == 0 ? 1 : 0;
-        long due = (run.lastAt - run.since) * perSecond / SECOND + first;
-        return new Allowance(Math.max(0, due - (task.doneMessages() - run.moved)), run.lastAt);
+        long left = (run.lastAt - run.since) * perSecond / SECOND + first - (task.doneMessages() - run.moved);
+        // Only another server can have done more than was due here. Its own rate has covered that, so nothing is owed
+        runs.put(task.id(), left < 0 ? new Run(run.lastAt, task.doneMessages(), run.lastAt, run.advancedTo) : run);
+        return new Allowance(Math.max(0, left), run.lastAt);
     }
 
     /** Counts the time from now until the given time as running time, even if the task has had no step yet. */

@@ -2,6 +2,8 @@ package dev.polyqueue.engine.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,41 @@ class TaskRateLimiterTest {
         assertThat(allowed(605)).isZero();
         now += 100;
         assertThat(allowed(605)).isEqualTo(1);
+    }
+
+    @Test
+    void aServerThatWasFrozenTakesOverAtOnce() {
+        allowed(0);
+        now += 20_000;
+        assertThat(allowed(201)).isZero();
+        now += 100;
+        assertThat(allowed(201)).isEqualTo(1);
+    }
+
+    @Test
+    void aServerTakesOverAtOnceAfterAnotherHasCaughtUpWithAnAdvance() {
+        allowed(0);
+        now += 60_000;
+        allowed(1);
+        assertThat(allowed(601)).isZero();
+        now += 100;
+        assertThat(allowed(601)).isEqualTo(1);
+    }
+
+    @Test
+    void twoServersTogetherKeepTheRate() {
+        List<TaskRateLimiter> servers = List.of(rate, new TaskRateLimiter(_ -> now));
+        Random random = new Random(1);
+        long start = now;
+        long moved = 0;
+        while (now - start < 600_000) {
+            moved += servers.get(random.nextInt(2))
+                    .allowance("account", new TaskProgress("task", moved), PER_SECOND)
+                    .messages();
+            assertThat(moved).isLessThanOrEqualTo(1 + (now - start) * PER_SECOND / 1_000);
+            now += random.nextInt(150);
+        }
+        assertThat(moved).isGreaterThan(590 * PER_SECOND);
     }
 
     @Test
