@@ -7,12 +7,19 @@ import java.util.function.IntSupplier;
  * Generates message IDs that are unique across servers and increase on each server. An ID has 41 bits of milliseconds,
  * 10 bits of server number and a 12-bit counter. The milliseconds come from a clock that never runs backwards, even
  * across restarts.
+ *
+ * <p>The counter uses only its lowest 6 bits, and a burst borrows from the next milliseconds. That leaves the other 6
+ * to the server number where an ID must be short, as in OCI Queue.
  */
 public final class UniqueIdGenerator {
+
+    /** Even their short IDs differ if the running servers' numbers are less than this far apart. */
+    public static final int MAX_SERVER_DISTANCE = 64;
 
     private static final long EPOCH = 1_577_836_800_000L; // 2020-01-01
     private static final int COUNTER_BITS = 12;
     private static final int SERVER_BITS = 10;
+    private static final int IDS_PER_MILLI = (1 << COUNTER_BITS) / MAX_SERVER_DISTANCE;
 
     private final IntSupplier serverNumber;
     private final SteadyClock clock;
@@ -35,10 +42,9 @@ public final class UniqueIdGenerator {
     }
 
     public long next() {
-        long floor = (clock.now() - EPOCH) << COUNTER_BITS;
+        long floor = (clock.now() - EPOCH) * IDS_PER_MILLI;
         long tick = last.updateAndGet(previous -> Math.max(previous + 1, floor));
         long server = serverNumber.getAsInt() & ((1 << SERVER_BITS) - 1);
-        long counter = tick & ((1 << COUNTER_BITS) - 1);
-        return (tick >> COUNTER_BITS) << (SERVER_BITS + COUNTER_BITS) | server << COUNTER_BITS | counter;
+        return (tick / IDS_PER_MILLI) << (SERVER_BITS + COUNTER_BITS) | server << COUNTER_BITS | tick % IDS_PER_MILLI;
     }
 }

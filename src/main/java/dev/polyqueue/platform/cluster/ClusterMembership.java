@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.cluster;
 
 import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -11,17 +12,22 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
  * Joins the servers that share the database: at startup, and again if the database is replaced, because it may then
- * have forgotten which numbers are taken.
+ * have forgotten which numbers are taken. Message IDs hold only a number's lowest bits, so a server also joins again
+ * before those of a newer server could equal its own.
  */
 @Service
 class ClusterMembership {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterMembership.class);
     private static final int SECRET_BYTES = 32;
+
+    /** Leaves room for the servers that join between two checks. */
+    private static final int MAX_LAG = UniqueIdGenerator.MAX_SERVER_DISTANCE * 3 / 4;
 
     private static final String CREATE = """
             INSERT INTO cluster (id, last_server_number, receipt_secret) VALUES (1, 0, ?)
@@ -33,6 +39,8 @@ class ClusterMembership {
             UPDATE cluster SET last_server_number = last_server_number + 1
             RETURNING last_server_number, receipt_secret
             """;
+
+    private static final String LATEST = "SELECT last_server_number FROM cluster";
 
     private record Member(int serverNumber, byte[] receiptSecret) {}
 
@@ -58,6 +66,15 @@ class ClusterMembership {
     void rejoin() {
         member = transactions.call(this::join);
         sequences.raiseAboveIdsInUse();
+    }
+
+    @Scheduled(fixedDelay = 2_000, initialDelay = 2_000)
+    void keepNumberRecent() {
+        int latest =
+                transactions.call(() -> jdbc.sql(LATEST).query(Integer.class).single());
+        if (latest - member.serverNumber >= MAX_LAG) {
+            member = transactions.call(this::join);
+        }
     }
 
     private Member join() {

@@ -25,6 +25,7 @@ class UniqueIdGeneratorTest {
             nodes.set(-HOUR);
             nodes.pass(10 * SECOND);
             Stream.generate(ids::next).limit(1_000).forEach(made::add);
+            nodes.pass(SECOND); // no server stops and starts within the milliseconds that a burst has borrowed
             node.stop();
             nodes.set(-HOUR);
         }

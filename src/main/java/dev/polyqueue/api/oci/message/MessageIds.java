@@ -14,9 +14,9 @@ public final class MessageIds {
     /**
      * The message ID that clients see: below 2^53, so that JavaScript can represent it (contract section 3.3).
      *
-     * <p>Keeps the time and the counter of an engine ID, and XORs the counter with the bit-reversed server number. In a
-     * small cluster, IDs therefore differ unless a server creates thousands in a millisecond. Duplicates are harmless,
-     * because no request refers to a message by its ID.
+     * <p>Keeps the time and the counter of an engine ID, and XORs the counter with the bit-reversed server number. Its
+     * lowest bits land where {@code UniqueIdGenerator} leaves the counter empty, so no two running servers show the
+     * same ID.
      */
     public static long toApi(long id) {
         long counter = id & (1 << COUNTER_BITS) - 1;
