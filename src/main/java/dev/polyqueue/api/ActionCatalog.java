@@ -17,7 +17,9 @@ public interface ActionCatalog {
     Set<String> actions();
 
     /** The names of the actions that receive messages. */
-    Set<String> receiveActions();
+    default Set<String> receiveActions() {
+        return Set.of();
+    }
 
     /** The names of the actions that address one consumer group; empty if the API has no consumer groups. */
     default Set<String> consumerGroupActions() {
@@ -36,7 +38,9 @@ public interface ActionCatalog {
     Map<String, String> batchActions();
 
     /** The batch actions in which some entries can fail while the others succeed. */
-    Set<String> partialActions();
+    default Set<String> partialActions() {
+        return Set.copyOf(batchActions().values());
+    }
 
     /** Whether {@code action} is the named action or its batch form. */
     default boolean covers(String name, @Nullable String action) {

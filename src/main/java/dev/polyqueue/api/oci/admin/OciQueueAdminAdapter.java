@@ -226,11 +226,6 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     }
 
     @Override
-    public Set<String> partialActions() {
-        return Set.copyOf(BATCH_ACTIONS.values());
-    }
-
-    @Override
     public String permanentError() {
         return "InvalidParameter";
     }

@@ -35,18 +35,8 @@ class LambdaActionCatalog implements ActionCatalog {
     }
 
     @Override
-    public Set<String> receiveActions() {
-        return Set.of();
-    }
-
-    @Override
     public Map<String, String> batchActions() {
         return Map.of();
-    }
-
-    @Override
-    public Set<String> partialActions() {
-        return Set.of();
     }
 
     @Override

@@ -41,18 +41,8 @@ class SnsActionCatalog implements ActionCatalog {
     }
 
     @Override
-    public Set<String> receiveActions() {
-        return Set.of();
-    }
-
-    @Override
     public Map<String, String> batchActions() {
         return BATCH_ACTIONS;
-    }
-
-    @Override
-    public Set<String> partialActions() {
-        return Set.copyOf(BATCH_ACTIONS.values());
     }
 
     @Override

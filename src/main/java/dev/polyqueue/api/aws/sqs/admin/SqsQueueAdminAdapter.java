@@ -155,11 +155,6 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
     }
 
     @Override
-    public Set<String> partialActions() {
-        return Set.copyOf(BATCH_ACTIONS.values());
-    }
-
-    @Override
     public String permanentError() {
         return AwsErrorShape.INVALID_PARAMETER_VALUE.code();
     }
