@@ -29,7 +29,8 @@
     <aws.sdk.version>2.61.10</aws.sdk.version>
     <aws.sdk.v1.json.version>1.12.797</aws.sdk.v1.json.version>
     <aws.sdk.v1.query.version>1.12.500</aws.sdk.v1.query.version>
-    <oci.sdk.version>3.77.2</oci.sdk.version> <!-- the newest queue module that we could download -->
+    <!-- the newest modules and bundle that we could download -->
+    <oci.sdk.version>3.77.2</oci.sdk.version>
     <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
     <mns.sdk.version>2.0.0</mns.sdk.version>
     <!-- 19 cannot open the data directories of 18. The profiles for macOS and Windows still have an older version; see

@@ -37,7 +37,7 @@ jobs:
           { echo '```diff'; git diff --unified=0 pom.xml; echo '```'; } | tee -a "$GITHUB_STEP_SUMMARY"
       - name: Run the tests that use an SDK
         run: |
-          mvn -B -ntp -DexcludedGroups= -Dtest.full-size=true -Dtest.heap=2500m \
+          mvn -B -ntp -DexcludedGroups= -Dtest.parallelism=3 -Dtest.full-size=true -Dtest.heap=2500m \
             -Dit.test='dev/polyqueue/api/**/conformance/**/*IT' test-compile \
             failsafe:integration-test@default failsafe:integration-test@other-sdks failsafe:verify
       - uses: actions/upload-artifact@v7

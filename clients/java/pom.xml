@@ -43,6 +43,7 @@
     <aws.sdk.v1.version>1.12.797</aws.sdk.v1.version>
     <aws.lambda.core.version>1.4.1</aws.lambda.core.version>
     <aws.lambda.events.version>3.17.0</aws.lambda.events.version>
+    <!-- as in the server's tests, which say why these two are behind -->
     <oci.sdk.version>3.77.2</oci.sdk.version>
     <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
     <javax.ws.rs.version>2.1.1</javax.ws.rs.version>

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Background;
-import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 /** Two servers use a database through PgBouncer in transaction mode, from its first migration on. */
 @EnabledIf(value = "isInstalled", disabledReason = "PgBouncer is not installed")
 @Order(1)
-@Extended
+@Slow
 class PgBouncerIT {
 
     private static final int SESSIONS = 8;

@@ -4,7 +4,7 @@ import static dev.polyqueue.api.oci.conformance.FifoQueue.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.conformance.FifoQueue;
-import dev.polyqueue.testing.Extended;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** An action touches only what the user saw and meant. */
-@Extended
+@Slow
 class ActionScopeBrowserIT {
 
     @AutoClose
