@@ -1,6 +1,8 @@
 package dev.polyqueue.engine.time;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
 /**
@@ -8,18 +10,21 @@ import java.util.function.IntSupplier;
  * 10 bits of server number and a 12-bit counter. The milliseconds come from a clock that never runs backwards, even
  * across restarts.
  *
- * <p>The counter uses only its lowest 6 bits, and a burst borrows from the next milliseconds. That leaves the other 6
+ * <p>The counter uses only its lowest 7 bits, and a burst borrows from the next milliseconds. That leaves the other 5
  * to the server number where an ID must be short, as in OCI Queue.
  */
 public final class UniqueIdGenerator {
 
     /** Even their short IDs differ if the running servers' numbers are less than this far apart. */
-    public static final int MAX_SERVER_DISTANCE = 64;
+    public static final int MAX_SERVER_DISTANCE = 32;
 
     private static final long EPOCH = 1_577_836_800_000L; // 2020-01-01
     private static final int COUNTER_BITS = 12;
     private static final int SERVER_BITS = 10;
     private static final int IDS_PER_MILLI = (1 << COUNTER_BITS) / MAX_SERVER_DISTANCE;
+
+    /** An ID tells a message's age, so a longer burst is slowed down to the clock's pace. */
+    private static final long MAX_BORROWED_MILLIS = 100;
 
     private final IntSupplier serverNumber;
     private final SteadyClock clock;
@@ -44,6 +49,9 @@ public final class UniqueIdGenerator {
     public long next() {
         long floor = (clock.now() - EPOCH) * IDS_PER_MILLI;
         long tick = last.updateAndGet(previous -> Math.max(previous + 1, floor));
+        if (tick - floor > MAX_BORROWED_MILLIS * IDS_PER_MILLI) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
         long server = serverNumber.getAsInt() & ((1 << SERVER_BITS) - 1);
         return (tick / IDS_PER_MILLI) << (SERVER_BITS + COUNTER_BITS) | server << COUNTER_BITS | tick % IDS_PER_MILLI;
     }

@@ -68,7 +68,7 @@ class ClusterMembership {
         sequences.raiseAboveIdsInUse();
     }
 
-    @Scheduled(fixedDelay = 2_000, initialDelay = 2_000)
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     void keepNumberRecent() {
         int latest =
                 transactions.call(() -> jdbc.sql(LATEST).query(Integer.class).single());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.time.Nodes.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -30,5 +31,15 @@ class UniqueIdGeneratorTest {
             nodes.set(-HOUR);
         }
         assertThat(made).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aLongBurstStaysCloseToTheClock() {
+        SteadyClock clock = new SteadyClock();
+        UniqueIdGenerator ids = new UniqueIdGenerator(() -> 1, clock);
+
+        long last = LongStream.generate(ids::next).limit(128_000).max().orElseThrow();
+
+        assertThat(UniqueIdGenerator.millisOf(last) - clock.now()).isLessThan(150);
     }
 }

@@ -39,7 +39,7 @@ class ClusterMembershipIT {
 
     @Test
     void serversKeepTheirNumbersWhileNoneStarts() {
-        List<ClusterMembership> servers = Stream.generate(this::start).limit(48).toList();
+        List<ClusterMembership> servers = Stream.generate(this::start).limit(24).toList();
         List<Integer> numbers =
                 servers.stream().map(ClusterMembership::serverNumber).toList();
 

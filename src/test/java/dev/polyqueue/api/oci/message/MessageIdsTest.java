@@ -22,7 +22,7 @@ class MessageIdsTest {
 
         long[] shown = IntStream.range(lowestNumber, lowestNumber + UniqueIdGenerator.MAX_SERVER_DISTANCE)
                 .mapToObj(number -> new UniqueIdGenerator(() -> number, clock))
-                .flatMapToLong(ids -> LongStream.generate(ids::next).limit(130))
+                .flatMapToLong(ids -> LongStream.generate(ids::next).limit(260))
                 .map(MessageIds::toApi)
                 .toArray();
 
