@@ -84,11 +84,11 @@ def _credentials(variables: Mapping[str, str]) -> Iterator[None]:
     overriding = dict.fromkeys(filter(OVERRIDING.fullmatch, os.environ))
     with _variables({**overriding, **variables, **_child_path()}), refusing_queue_hosts():
         # boto3.client() uses a default session, which keeps the first credentials that it has read
-        earlier = _replace_default_session(None)
+        earlier = replace_default_session(None)
         try:
             yield
         finally:
-            _replace_default_session(earlier)
+            replace_default_session(earlier)
 
 
 @contextlib.contextmanager
@@ -118,7 +118,7 @@ def _proxy_exception(endpoint: str) -> dict[str, str]:
     return dict.fromkeys(("no_proxy", "NO_PROXY"), ",".join(filter(None, (exceptions, host))))
 
 
-def _replace_default_session(session: object) -> object:
+def replace_default_session(session: object) -> object:
     boto3 = sys.modules.get("boto3")
     if not boto3:
         return None

@@ -34,7 +34,8 @@ SERVICES = (
 # A request to a proxy has the real host in its first line
 PROXY_REQUEST = re.compile(rb"(?:CONNECT |[A-Z]+ https?://)([^\s:/?]+)\S* HTTP/1")
 
-_refusals = []
+# Shared with the copy of this file that a child process has run
+_refusals = vars(socket).setdefault("_polyqueue_refusals", [])
 
 
 @contextlib.contextmanager
@@ -45,6 +46,15 @@ def refusing_queue_hosts():
         yield
     finally:
         _refusals.pop()
+
+
+def is_refusing() -> bool:
+    return bool(_refusals)
+
+
+def set_refusing(refusing: bool) -> None:
+    """For a pool's worker, which follows its parent."""
+    _refusals[:] = [True] if refusing else []
 
 
 def _guard(owner, name, host_of):

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 
+from . import workers
 from .client import CheckFailed, Polyqueue, PolyqueueWarning
 from .environment import (
     clients_without_account,
@@ -267,6 +268,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def _set_up(config: pytest.Config, options: object) -> None:
+    workers.install()
     run = config.stash[RUN] = Run(config)
     run.isolate()  # only the collection will tell whether a test uses Polyqueue
     if run.mode != "per-test" and not any(getattr(options, name, None) for name in LISTING_OPTIONS):

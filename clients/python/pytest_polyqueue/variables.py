@@ -24,14 +24,26 @@ OVERRIDING = re.compile(
 RESERVED = re.compile(OVERRIDING.pattern + r"|AWS_ENDPOINT_URL(_LAMBDA)?|PYTHONPATH|(?i:(http|no)_proxy)")
 TURN_SECONDS = 30
 
+lock = threading.RLock()  # keeps the variables as they are, while a worker or a task copies them
+
+
+def _renew_lock() -> None:
+    global lock  # noqa: PLW0603 - a lock has no public reset
+    lock = threading.RLock()
+
+
+if hasattr(os, "register_at_fork"):  # a worker is forked while the lock is held
+    os.register_at_fork(after_in_child=_renew_lock)
+
 
 def assign(values: Mapping[str, str | None]) -> None:
     """Sets variables, or unsets those that are None."""
-    for name, value in values.items():
-        if value is None:
-            os.environ.pop(name, None)
-        else:
-            os.environ[name] = value
+    with lock:
+        for name, value in values.items():
+            if value is None:
+                os.environ.pop(name, None)
+            else:
+                os.environ[name] = value
     # Alibaba's SDKs read their variables only when this module is loaded. A test's stub for it has no spec
     module = sys.modules.get("alibabacloud_credentials.utils.auth_util")
     if getattr(module, "__spec__", None) and any(name.startswith("ALIBABA_CLOUD_") for name in values):
