@@ -2,7 +2,8 @@
 # Installs Polyqueue from this checkout for the current user: the JUnit client into the local Maven repository, and the
 # server and the packages for Node and Python into the cache directory. Needs Java and Maven.
 #   scripts/install.sh [--no-build]
-# With --no-build, it installs the existing target/polyqueue.jar instead of building it.
+# With --no-build, it installs the existing target/polyqueue.jar instead of building it, and needs Maven only for the
+# JUnit client.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,17 +13,30 @@ fail() {
 }
 
 [[ $* == '' || $* == --no-build ]] || fail 'Usage: scripts/install.sh [--no-build]'
-command -v mvn >/dev/null || fail 'Cannot find mvn. Install Maven 3.10 and Java 25 or later, and run this script again.'
 source scripts/cache.sh
 
 if [[ $* == --no-build ]]; then
   [[ -f target/polyqueue.jar ]] || fail 'Cannot find target/polyqueue.jar. Run this script without --no-build.'
 else
+  command -v mvn >/dev/null ||
+    fail 'Cannot find mvn. Install Maven 3.10 and Java 25 or later, and run this script again.'
   echo 'Building the server. This takes a minute or two...'
   mvn -q -B -Dmaven.test.skip package
 fi
-mvn -q -B -f clients/java install
-version=$(sed -n 's/^version=//p' target/maven-archiver/pom.properties | tr -d '\r')
+version=$(awk -F '[<>]' '/<version>/ && ++n == 2 { print $3; exit }' pom.xml)
+
+java='Java     Skipped. Install Maven 3.10 or later, and run this script again.'
+if command -v mvn >/dev/null; then
+  mvn -q -B -f clients/java install
+  java="Maven    <dependency>
+           <groupId>dev.polyqueue</groupId>
+           <artifactId>polyqueue-junit</artifactId>
+           <version>$version</version>
+           <scope>test</scope>
+         </dependency>
+Gradle   testImplementation(\"dev.polyqueue:polyqueue-junit:$version\")
+         with mavenLocal() and the testLogging block from clients/java/README.md"
+fi
 
 # Files are moved into place, so that a server that is running keeps its jar
 mkdir -p "$cache"
@@ -50,14 +64,7 @@ cat <<TEXT
 
 Polyqueue $version is installed. To add it to a project:
 
-Maven    <dependency>
-           <groupId>dev.polyqueue</groupId>
-           <artifactId>polyqueue-junit</artifactId>
-           <version>$version</version>
-           <scope>test</scope>
-         </dependency>
-Gradle   testImplementation("dev.polyqueue:polyqueue-junit:$version")
-         with mavenLocal() and the testLogging block from clients/java/README.md
+$java
 Node     $node
 Python   $python
 
