@@ -4,7 +4,7 @@
 const { CheckFailed, Polyqueue, triggersOf, unfinishedCalls } = require('./lib/client');
 const { isolate, pointAt, restoreKeys } = require('./lib/environment');
 const { shared, mainProcess } = require('./lib/main-context');
-const { beforeJestTests, detectRunner } = require('./lib/runners');
+const { afterJestFile, detectRunner } = require('./lib/runners');
 
 const UNIT_MILLIS = { ms: 1, s: 1000, m: 60_000 };
 
@@ -18,7 +18,7 @@ function testTimeout() {
 if (shared.fileEnv !== process.env) shared.endFile?.();
 // Static imports run before usePolyqueue can, and an application may start to poll when it is imported
 const releaseProcess = shared.endFile ? () => {} : isolate();
-beforeJestTests(releaseProcess); // for a file that does not call usePolyqueue
+if (!shared.endFile) afterJestFile(releaseProcess); // for a file that does not call usePolyqueue
 
 function createAccount(options) {
   return new Polyqueue(options);

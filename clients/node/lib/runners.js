@@ -13,21 +13,29 @@ function note(text) {
   return Object.assign(new Error(text), { name: 'Polyqueue', stack: text });
 }
 
+/** Jest runs hooks in the order of their definition. This keeps the new ones after those that the file adds later. */
+function defineLastHooks({ currentDescribeBlock: { hooks } }, define) {
+  delete hooks.push;
+  const earlier = hooks.length;
+  define();
+  const count = hooks.length - earlier;
+  hooks.push = (...added) => hooks.splice(-count, 0, ...added);
+}
+
 function forJest(state) {
   return {
     install({ testTimeout, beforeTest, afterTest, afterFile }) {
       const { jest, beforeEach, afterEach, afterAll } = require('@jest/globals'); // Jest provides it to every module
       jest.setTimeout(Math.max(testTimeout, state.testTimeout, globalThis[Symbol.for('TEST_TIMEOUT_SYMBOL')] ?? 0));
       beforeEach(beforeTest);
-      afterEach(() => {
-        const { name, errors } = state.currentlyRunningTest;
-        const failures = errors.map((error) => (Array.isArray(error) ? error[0] : error));
-        return afterTest({ name, failures, explain: (text) => errors.push(note(text)) });
-      }, HOOK_TIMEOUT_MILLIS);
-      afterAll(afterFile, HOOK_TIMEOUT_MILLIS);
-      // Jest runs hooks in the order of their definition, so keep these two last
-      const { hooks } = state.currentDescribeBlock;
-      hooks.push = (...added) => hooks.splice(-2, 0, ...added);
+      defineLastHooks(state, () => {
+        afterEach(() => {
+          const { name, errors } = state.currentlyRunningTest;
+          const failures = errors.map((error) => (Array.isArray(error) ? error[0] : error));
+          return afterTest({ name, failures, explain: (text) => errors.push(note(text)) });
+        }, HOOK_TIMEOUT_MILLIS);
+        afterAll(afterFile, HOOK_TIMEOUT_MILLIS);
+      });
     },
   };
 }
@@ -77,9 +85,9 @@ function jestState() {
   return symbol && globalThis[symbol];
 }
 
-/** Registers a beforeAll hook if Jest is loading a test file. */
-function beforeJestTests(hook) {
-  if (jestState()?.hasStarted === false) require('@jest/globals').beforeAll(hook);
+/** If Jest is loading a test file, registers a hook that runs after the file's own afterAll hooks. */
+function afterJestFile(hook) {
+  if (jestState()?.hasStarted === false) defineLastHooks(jestState(), () => require('@jest/globals').afterAll(hook));
 }
 
 function detectRunner() {
@@ -92,4 +100,4 @@ function detectRunner() {
   return forNodeTest();
 }
 
-module.exports = { beforeJestTests, detectRunner, jestState };
+module.exports = { afterJestFile, detectRunner, jestState };

@@ -13,6 +13,11 @@ const APPLICATION = `
 const PACKAGE_FIRST = "import { usePolyqueue } from 'polyqueue-test'; import './application.mjs';";
 const APPLICATION_FIRST = "import './application.mjs'; import { usePolyqueue } from 'polyqueue-test';";
 const NODE_TEST = "import { test } from 'node:test';";
+/** Makes Jest run the files in alphabetical order. */
+const BY_NAME = `module.exports = class {
+  sort = (tests) => tests.toSorted((a, b) => a.path.localeCompare(b.path));
+  cacheResults() {}
+};`;
 
 const KEYS = { AWS_ACCESS_KEY_ID: 'AKIADEVELOPER', AWS_SECRET_ACCESS_KEY: 'secret' };
 const PROFILE =
@@ -140,15 +145,46 @@ describe('isolation', { concurrency: 2 }, () => {
         });`,
       'c.test.js': `${own}
         test('AWS', () => new (require('@aws-sdk/client-sqs').SQS)({ region: 'us-east-1' }).listQueues().catch(() => {}));`,
-      'by-name.js': `module.exports = class {
-        sort = (tests) => tests.toSorted((a, b) => a.path.localeCompare(b.path));
-        cacheResults() {}
-      };`,
+      'by-name.js': BY_NAME,
     };
 
     assert.deepEqual(await requestsToAws(t, [JEST, '--runInBand', '--testSequencer=./by-name.js'], files), [
       'AKIADEVELOPER',
     ]);
+  });
+
+  test("covers a Jest file's workers until its last hook, with or without usePolyqueue", async (t) => {
+    // The listener stands in for a proxy, so the real host is only a word in a request to it
+    const worker = `
+      const path = 'http://sqs.us-east-1.amazonaws.com/';
+      let state = 'open';
+      try {
+        require('node:http').request({ host: '127.0.0.1', port: process.env.LISTENER_PORT, path }).on('error', () => {}).destroy();
+      } catch {
+        state = 'blocked';
+      }
+      process.stdout.write(process.env.AWS_ACCESS_KEY_ID + ' ' + state);`;
+    const file = (setUp, expected) => `
+      ${setUp}
+      async function check() {
+        const child = require('node:child_process').execFileSync(process.execPath, ['worker.js'], { encoding: 'utf8' });
+        const thread = new (require('node:worker_threads').Worker)('./worker.js', { stdout: true });
+        expect([child, await require('node:stream/consumers').text(thread.stdout)]).toEqual([${expected}, ${expected}]);
+      }
+      test('workers', check);
+      afterAll(check);`;
+    const plain = file('', "'AKIADEVELOPER open'");
+    const files = {
+      'a.test.js': plain,
+      'b.test.js': file("require('polyqueue-test').createAccount().close();", "'polyqueue-dummy blocked'"),
+      'c.test.js': plain,
+      'd.test.js': file("const { account } = require('polyqueue-test').usePolyqueue();", "account + ' blocked'"),
+      'e.test.js': plain,
+      'worker.js': worker,
+      'by-name.js': BY_NAME,
+    };
+
+    assert.deepEqual(await requestsToAws(t, [JEST, '--runInBand', '--testSequencer=./by-name.js'], files), []);
   });
 
   test('redirects SQS, SNS and STS, and keeps the other endpoints', async (t) => {
