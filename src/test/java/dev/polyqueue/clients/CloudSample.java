@@ -52,9 +52,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -322,6 +324,37 @@ final class CloudSample {
             assertThat(ofGeneratedSdks.getSecurityToken()).isNull();
         }
     }
+
+    /** An application whose thread pool and credentials provider outlive each test. */
+    abstract static class LastingPool {
+
+        @SuppressWarnings("deprecation") // many applications call it
+        static String accessKey() {
+            var provider = software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider.create();
+            return CompletableFuture.supplyAsync(provider::resolveCredentials)
+                    .join()
+                    .accessKeyId();
+        }
+    }
+
+    static class PoolBefore extends LastingPool {
+
+        @Test
+        void hasTheDevelopersKey() {
+            assertThat(accessKey()).isEqualTo("AKIDDEVELOPER");
+        }
+    }
+
+    @PolyqueueTest
+    static class PoolWithPolyqueue extends LastingPool {
+
+        @RepeatedTest(2)
+        void hasTheAccountsKey(Polyqueue polyqueue) {
+            assertThat(accessKey()).isEqualTo(polyqueue.accessKeyId());
+        }
+    }
+
+    static class PoolAfter extends PoolBefore {}
 
     static class Beans {
 

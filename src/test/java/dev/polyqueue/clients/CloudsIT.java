@@ -125,6 +125,17 @@ class CloudsIT {
     }
 
     @Test
+    void theSdksSharedProviderHasTheRunningTestsKey() throws Exception {
+        variables.put("AWS_ACCESS_KEY_ID", "AKIDDEVELOPER"); // the client would refuse AKIA, for version 1's sake
+        variables.put("AWS_SECRET_ACCESS_KEY", "secret");
+
+        Run run = start(List.of(hostsFile()), "PoolBefore", "PoolWithPolyqueue", "PoolAfter")
+                .finish();
+
+        assertThat(run.output()).contains("passed: 4");
+    }
+
+    @Test
     void theMnsSdkCannotLookUpItsHost() throws Exception {
         String exports = "--add-exports=java.base/sun.net=ALL-UNNAMED";
         Path classes = home.resolve("classes");

@@ -149,6 +149,9 @@ final class SdkSystemProperties {
                 replaced.remove(name);
             }
         }
+        if (!values.isEmpty()) {
+            SharedCredentialsProvider.forgetLastSource();
+        }
     }
 
     /** An unrelated test may choose keys for another emulator. Clearing them would expose the environment's. */
