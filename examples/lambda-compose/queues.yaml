@@ -1,3 +1,4 @@
+name: shop
 sqs:
   queues:
     - name: orders

@@ -1,3 +1,4 @@
+name: shop
 oci:
   compartmentId: shop
   queues:

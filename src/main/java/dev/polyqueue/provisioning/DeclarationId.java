@@ -31,16 +31,12 @@ public record DeclarationId(String text) {
         return new DeclarationId(text.split("/", 2)[0]);
     }
 
-    boolean isChild() {
-        return text.contains("/");
-    }
-
     public boolean isOf(String kind) {
         return text.startsWith(kind + " ");
     }
 
     boolean isSubscription() {
-        return isChild() && (isOf(SNS_TOPIC) || isOf(MNS_TOPIC));
+        return text.contains("/") && (isOf(SNS_TOPIC) || isOf(MNS_TOPIC));
     }
 
     boolean isTrigger() {

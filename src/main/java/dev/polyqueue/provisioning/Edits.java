@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed the keys whose declared values are set
  * @param removed the keys that return to their defaults
  * @param basis what the declaration was compared with
+ * @param isUnnamed whether its file lacks a name, and so must remove and reset nothing. False of a test's file
  * @param sparesMessages whether a queue has messages that nobody has decided to give up for a shorter retention
  * @param sparesArchive the same for its archived messages, under a declared definition
  */
@@ -27,8 +28,13 @@ public record Edits(
         Set<String> changed,
         Set<String> removed,
         Basis basis,
+        boolean isUnnamed,
         Predicate<Queue> sparesMessages,
         BiPredicate<Queue, QueueDefinition> sparesArchive) {
+
+    /** The remedy for whatever a file without a name cannot do. */
+    public static final String ADD_A_NAME =
+            "add a name to the file, such as \"name: shop\", or shop=<path> for a template or ElasticMQ's file";
 
     private static final String TAG = "tag ";
 
@@ -46,7 +52,12 @@ public record Edits(
 
     /** Selects all declared values and nothing else, to compare an object with its declaration. */
     public static Edits all(Declared declared) {
-        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, _ -> false, (_, _) -> false);
+        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, false, _ -> false, (_, _) -> false);
+    }
+
+    /** Selects only the defaults of some keys, to compare an object with them. */
+    static Edits resetting(Set<String> keys) {
+        return new Edits(Set.of(), keys, Basis.OBJECT, false, _ -> false, (_, _) -> false);
     }
 
     /** The key of a tag, for an API in which declared tags are added to the others. */
@@ -119,7 +130,7 @@ public record Edits(
     }
 
     private Edits without(String key) {
-        return new Edits(without(changed, key), without(removed, key), basis, sparesMessages, sparesArchive);
+        return new Edits(without(changed, key), without(removed, key), basis, isUnnamed, sparesMessages, sparesArchive);
     }
 
     private static Set<String> without(Set<String> keys, String key) {

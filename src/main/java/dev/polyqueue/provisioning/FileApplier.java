@@ -29,8 +29,6 @@ final class FileApplier {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
-    private static final String NAME_REMEDY = "A file with a name, such as \"name: shop\", leaves no such doubt";
-
     private final List<ApiSection> apis;
     private final GivenFiles given;
     private final Contents contents;
@@ -94,16 +92,14 @@ final class FileApplier {
     /** A subscription that stays only gets copies, but a trigger that stays would compete with its successor. */
     private void checkLeftoverTriggers() {
         for (DeclarationId left : changes.doubtfulTriggers().toList()) {
-            changes.successorsOf(left)
-                    .forEach(each -> check.problems()
-                            .add(
-                                    each.location(),
-                                    "this trigger may be meant to replace the "
-                                            + titleOf(left).orElseThrow()
-                                            + ", or that may be another application's: a file without a name declared"
-                                            + " it. If this is an edit, delete that trigger, or first use"
-                                            + " the earliest such file once with a name, such as \"name: shop\"."
-                                            + " Otherwise, give each application's file its own name"));
+            String text = "this trigger would compete with the " + titleOf(left).orElseThrow()
+                    + ", which a file without a name declared. If that is another application's file, first start it"
+                    + " with a name, such as \"name: shop\". Otherwise, "
+                    + (changes.couldReplace(left)
+                            ? "declare the function " + left.names().getLast() + " here without that trigger, or "
+                            : "")
+                    + "delete that trigger while the server runs without this one";
+            changes.successorsOf(left).forEach(each -> check.problems().add(each.location(), text));
         }
     }
 
@@ -224,9 +220,7 @@ final class FileApplier {
                                 + ". This server has changed nothing for"
                                 + " it. Give the server the current file, or return to this one with the apply"
                                 + " command"
-                                + (match.file().origin().name() == null
-                                        ? ". Name the file first, by applying its current version with a name"
-                                        : "")));
+                                + (match.isNamed() ? "" : ". If it is another application's file, add a name")));
             }
         }
         changes.waitingFiles()
@@ -234,14 +228,9 @@ final class FileApplier {
                         source.file(),
                         source.file() + " declares other things while " + String.join(", ", given.missing())
                                 + " is missing. Nothing that it declared before is removed")));
-        changes.leftovers().forEach((id, file) -> {
-            String title = titleOf(id).orElseThrow();
-            steps.add(Step.leave(
-                    title,
-                    "Left " + title + ", which a file without a name declared at the path of "
-                            + file.origin().file() + ". That may have been another application's file. If it was an"
-                            + " earlier version of this one, delete it in the console. " + NAME_REMEDY));
-        });
+        changes.leftovers()
+                .forEach((id, file) -> steps.add(Step.leftByUnnamed(
+                        titleOf(id).orElseThrow(), file.origin().file(), "delete it")));
         return steps;
     }
 

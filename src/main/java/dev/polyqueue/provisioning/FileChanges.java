@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Compares some files with their records. Only what these files once declared can be reset or removed, and only if no
- * other recorded file declares it: one that another server loads, or an optional one that is missing.
+ * other recorded file declares it: one that another server loads, or an optional one that is missing. A file without a
+ * name resets nothing, and removes only the triggers of a declared function.
  */
 public final class FileChanges {
 
@@ -40,7 +41,7 @@ public final class FileChanges {
             (_, _) -> false);
 
     /** Stands for a value that an unfinished run or another file may have changed. It equals no digest. */
-    static final String UNKNOWN = "";
+    private static final String UNKNOWN = "";
 
     private final Occasion occasion;
     private final List<Declared> declared;
@@ -94,6 +95,8 @@ public final class FileChanges {
         Set<UUID> own = files.stream().map(match -> match.previous().id()).collect(Collectors.toSet());
         this.others =
                 records.stream().filter(record -> !own.contains(record.id())).toList();
+        List<String> missing = given.missing().stream().map(Source::absolute).toList();
+        this.isOptionalFileGone = others.stream().anyMatch(record -> missing.contains(record.path()));
         findLeftovers();
         this.returned = files.stream()
                 .filter(match -> occasion.isStart()
@@ -105,11 +108,9 @@ public final class FileChanges {
                 .filter(match -> !occasion.isStart() || isRollout(match))
                 .map(match -> match.previous().id())
                 .collect(Collectors.toSet());
-        List<String> missing = given.missing().stream().map(Source::absolute).toList();
-        this.isOptionalFileGone = others.stream().anyMatch(record -> missing.contains(record.path()));
         this.overruled = others.stream()
-                .filter(record -> doubtful.containsKey(record.id()))
-                .flatMap(record -> overrule(record).stream())
+                .filter(this::isOverruled)
+                .map(FileRecord::retired)
                 .toList();
     }
 
@@ -149,48 +150,42 @@ public final class FileChanges {
                 left.forEach(id -> leftovers.putIfAbsent(id, file));
             }
         }
+        settled()
+                .forEach(match -> match.previous()
+                        .ids()
+                        .filter(id -> isSpared(match, id))
+                        .filter(id -> others.stream().noneMatch(other -> other.name() != null && other.has(id)))
+                        .forEach(id -> leftovers.putIfAbsent(id, match.file())));
     }
 
-    /**
-     * If these files change one of a doubtful record's values or replace its trigger, its file counts as an earlier
-     * version: {@code apply} or a server that is alone can return to it, and any other server says that it is outdated.
-     */
-    private Optional<FileRecord> overrule(FileRecord record) {
-        Map<String, Map<String, String>> declarations =
-                new TreeMap<>(record.content().declarations());
-        boolean isOverruled = record.ids()
-                .anyMatch(id -> id.isTrigger()
-                        && !isDeclared(id)
-                        && successorsOf(id).findAny().isPresent());
-        for (Declared each : declared) {
-            if (!record.declares(each.id()) || isOutdated(each.location())) {
-                continue;
-            }
-            Edits edits = editsOf(each);
-            Map<String, String> values = new HashMap<>(record.valuesOf(each.id()));
-            for (Map.Entry<String, String> value : values.entrySet()) {
-                Object wanted = each.values().get(value.getKey());
-                // A returning endpoint would replace the subscription
-                if (edits.touches(value.getKey())
-                        && !value.getKey().equals(RecordFinder.ENDPOINT)
-                        && (wanted == null || !DeclaredValues.digest(wanted).equals(value.getValue()))) {
-                    value.setValue(UNKNOWN);
-                    declarations.put(each.id().text(), values);
-                    isOverruled = true;
-                }
-            }
+    /** Whether a subscription or trigger stays because the file that has dropped it lacks a name. */
+    private boolean isSpared(Match match, DeclarationId id) {
+        return id.isRemovable() && !isDeclared(id) && !mayRemove(match, id) && exists.test(id);
+    }
+
+    private boolean mayRemove(Match match, DeclarationId id) {
+        return match.isNamed() || (id.isTrigger() && isDeclared(id.function()));
+    }
+
+    /** A doubtful record's file counts as an earlier version once a named file replaces its trigger or value. */
+    private boolean isOverruled(FileRecord record) {
+        LoadedFile file = doubtful.get(record.id());
+        if (file == null || !file.isNamed()) {
+            return false;
         }
-        if (!isOverruled) {
-            return Optional.empty();
-        }
-        boolean retires = !retiring.isEmpty() || record.isInherited() || occasion.runs(record);
-        return Optional.of(new FileRecord(record.id(), null, record.path(), record.overruled(declarations, retires)));
+        return record.ids()
+                        .anyMatch(id ->
+                                !isDeclared(id) && successorsOf(id).findAny().isPresent())
+                || declared.stream()
+                        .filter(each -> record.declares(each.id()) && !isOutdated(each.location()))
+                        .anyMatch(each ->
+                                record.valuesOf(each.id()).keySet().stream().anyMatch(editsOf(each)::touches));
     }
 
     /** The triggers that these files would create for the queue or the function of another one. */
     Stream<Declared> successorsOf(DeclarationId old) {
-        return declared.stream()
-                .filter(each -> old.isTrigger() && each.id().isTrigger() && !isOutdated(each.location()))
+        return (old.isTrigger() ? declared.stream() : Stream.<Declared>empty())
+                .filter(each -> each.id().isTrigger() && !isOutdated(each.location()))
                 .filter(each -> each.id().root().equals(old.root())
                         || each.id().function().equals(old.function()))
                 .filter(each -> !exists.test(each.id()));
@@ -225,6 +220,12 @@ public final class FileChanges {
                         .filter(exists);
         return Stream.concat(leftovers.keySet().stream().filter(DeclarationId::isTrigger), elsewhere)
                 .distinct();
+    }
+
+    /** Whether one of these files would remove a trigger if it declared the trigger's function. */
+    boolean couldReplace(DeclarationId trigger) {
+        return settled().anyMatch(match -> !match.isNamed() && match.previous().has(trigger))
+                && others.stream().noneMatch(record -> record.has(trigger));
     }
 
     /** Whether a location is in a file that must change nothing. */
@@ -264,7 +265,7 @@ public final class FileChanges {
     /** What has changed in a declaration, even if it has moved from one file to another. */
     public Edits editsOf(Declared declared) {
         if (!isRecorded()) {
-            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, _ -> false, (_, _) -> false);
+            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, false, _ -> false, (_, _) -> false);
         }
         DeclarationId id = declared.id();
         boolean isFirst = isFirst(id);
@@ -283,11 +284,13 @@ public final class FileChanges {
         removed.removeAll(keptKeys(id).keySet());
         boolean hasReturned = returned.stream().anyMatch(file -> file.declares(id));
         Basis basis = known.isEmpty() ? Basis.NOTHING : isFirst ? Basis.OTHER_FILE : Basis.OWN_FILE;
-        boolean isUndecided = isFirst || hasReturned;
+        boolean isUnnamed = sourceOf.apply(declared.location().file()).name() == null;
+        boolean isUndecided = isUnnamed || isFirst || hasReturned;
         return new Edits(
                 changed,
                 removed,
                 basis,
+                isUnnamed,
                 isUndecided ? hasMessages : _ -> false,
                 isUndecided || removed.contains(ArchivePeriod.KEY) ? losesArchived : (_, _) -> false);
     }
@@ -297,8 +300,28 @@ public final class FileChanges {
     }
 
     private Set<String> droppedKeys(DeclarationId id) {
+        return undeclaredKeys(
+                id,
+                settled()
+                        .filter(match -> match.isNamed() && !match.previous().isLeft(id))
+                        .map(match -> match.previous().valuesOf(id)));
+    }
+
+    /** The keys that files without a name have dropped from a declaration, and that no named file has. */
+    Set<String> leftKeys(DeclarationId id) {
+        Set<String> keys = undeclaredKeys(
+                id,
+                settled()
+                        .filter(match -> !match.isNamed())
+                        .map(match -> match.previous().allValuesOf(id)));
+        keys.removeIf(key -> others.stream()
+                .anyMatch(other -> other.name() != null && other.valuesOf(id).containsKey(key)));
+        return keys;
+    }
+
+    private Set<String> undeclaredKeys(DeclarationId id, Stream<Map<String, String>> values) {
         Set<String> keys = new TreeSet<>();
-        settled().forEach(match -> keys.addAll(match.previous().valuesOf(id).keySet()));
+        values.forEach(each -> keys.addAll(each.keySet()));
         all.forEach(match -> keys.removeAll(match.file().valuesOf(id).keySet()));
         return keys;
     }
@@ -313,10 +336,10 @@ public final class FileChanges {
         return kept;
     }
 
-    /** The subscriptions or triggers of objects of this kind that the files once declared, and no longer do. */
+    /** The subscriptions or triggers of objects of this kind that the files have dropped, and may remove. */
     public List<DeclarationId> dropped(String kind) {
         return settled()
-                .flatMap(match -> match.previous().ids())
+                .flatMap(match -> match.previous().ids().filter(id -> mayRemove(match, id)))
                 .filter(id -> id.isOf(kind) && id.isRemovable() && !isDeclared(id))
                 .distinct()
                 .toList();
@@ -371,7 +394,7 @@ public final class FileChanges {
     /** The records to store once everything is applied. */
     List<FileRecord> recordsAfter() {
         return settled()
-                .filter(match -> match.file().origin().name() != null
+                .filter(match -> match.isNamed()
                         || !match.file().declarations().isEmpty()
                         || !match.previous().version().isEmpty()
                         || match.previous().ids().findAny().isPresent())
@@ -380,8 +403,20 @@ public final class FileChanges {
                         match.previous()
                                 .finished(
                                         match.file(),
+                                        id -> leftOf(match, id),
                                         retiring.contains(match.previous().id()))))
                 .toList();
+    }
+
+    /** What a file without a name leaves of an object stays in its record, so that every start reports it. */
+    private Optional<Map<String, String>> leftOf(Match match, DeclarationId id) {
+        if (match.isNamed()) {
+            return Optional.empty();
+        }
+        Map<String, String> values = match.previous().allValuesOf(id);
+        values.keySet().retainAll(undeclaredKeys(id, Stream.of(values)));
+        boolean stays = id.isRemovable() && !isDeclared(id) ? isSpared(match, id) : !values.isEmpty();
+        return stays ? Optional.of(values) : Optional.empty();
     }
 
     /** A record keeps its name, and only a server moves it to another path. */

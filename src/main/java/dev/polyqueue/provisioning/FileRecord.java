@@ -1,11 +1,17 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.applied.AppliedFile;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +28,8 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
     /** Servers that get their changes from {@code apply} can keep a file that is thousands of versions old. */
     private static final int MAX_VERSIONS = 10_000;
 
+    private static final int MAX_LEFT = 10_000;
+
     /**
      * The part that is stored as JSON.
      *
@@ -29,8 +37,9 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
      * @param announced the IDs of further objects, which an unfinished run may have created
      * @param versions the digests of the file's versions, with the one that was first seen last at the front
      * @param current the version that was last applied; if it is null, the first of the versions
-     * @param retired the versions that {@code apply} or a rollout has replaced for good; null for none
-     * @param guessed the earlier versions from an {@linkplain #isInherited inherited} record; null for none
+     * @param retired the versions that {@code apply} or a rollout has replaced for good
+     * @param unnamed the versions from before the file had a name
+     * @param left like the declarations, for what earlier files without a name had and the last one lacks
      * @param source the digest of what was written in the file; null if no run has finished applying it
      */
     record Content(
@@ -38,14 +47,26 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
             Set<String> announced,
             List<String> versions,
             @Nullable String current,
-            @Nullable Set<String> retired,
-            @Nullable Set<String> guessed,
-            @Nullable String source) {}
+            Set<String> retired,
+            Set<String> unnamed,
+            Map<String, Map<String, String>> left,
+            @Nullable String source) {
+
+        Content {
+            // Earlier releases did not store these
+            retired = Objects.requireNonNullElse(retired, Set.of());
+            unnamed = Objects.requireNonNullElse(unnamed, Set.of());
+            left = Objects.requireNonNullElse(left, Map.of());
+        }
+    }
 
     /** The record of a file that has never been applied. */
     static FileRecord empty(String path) {
         return new FileRecord(
-                UUID.randomUUID(), null, path, new Content(Map.of(), Set.of(), List.of(), null, null, null, null));
+                UUID.randomUUID(),
+                null,
+                path,
+                new Content(Map.of(), Set.of(), List.of(), null, Set.of(), Set.of(), Map.of(), null));
     }
 
     static FileRecord of(AppliedFile stored) {
@@ -63,12 +84,20 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
     }
 
     Stream<DeclarationId> ids() {
-        return Stream.concat(content.declarations.keySet().stream(), content.announced.stream())
+        return Stream.of(content.declarations.keySet(), content.announced, content.left.keySet())
+                .flatMap(Set::stream)
+                .distinct()
                 .map(DeclarationId::new);
     }
 
+    /** Also true of an object that {@link #isLeft}. */
     boolean declares(DeclarationId object) {
-        return content.declarations.containsKey(object.text());
+        return content.declarations.containsKey(object.text()) || isLeft(object);
+    }
+
+    /** Whether only an earlier file without a name declared an object. */
+    boolean isLeft(DeclarationId object) {
+        return content.left.containsKey(object.text()) && !content.declarations.containsKey(object.text());
     }
 
     /** Like {@link #declares}, but also true of an announced object. */
@@ -76,9 +105,16 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         return declares(object) || content.announced.contains(object.text());
     }
 
-    /** The digests of an object's values, by key. */
+    /** The digests of the values with which an object was last declared, by key. */
     Map<String, String> valuesOf(DeclarationId object) {
-        return content.declarations.getOrDefault(object.text(), Map.of());
+        return (isLeft(object) ? content.left : content.declarations).getOrDefault(object.text(), Map.of());
+    }
+
+    /** Like {@link #valuesOf}, with the values that earlier files without a name have left. */
+    Map<String, String> allValuesOf(DeclarationId object) {
+        Map<String, String> values = new TreeMap<>(content.left.getOrDefault(object.text(), Map.of()));
+        values.putAll(valuesOf(object));
+        return values;
     }
 
     /** Empty if no run has finished applying the file. */
@@ -97,21 +133,11 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
     }
 
     boolean hasRetired(String version) {
-        return content.retired != null && content.retired.contains(version);
+        return content.retired.contains(version);
     }
 
     boolean hasSameDeclarations(LoadedFile file) {
         return content.declarations.equals(file.declarations());
-    }
-
-    /** Whether a release wrote it whose servers answer no roll call, and took any file at a path for an edit. */
-    boolean isInherited() {
-        return content.current == null && !content.versions.isEmpty();
-    }
-
-    /** Whether one of the versions that it {@link #hasHad} may have been another application's file. */
-    boolean isGuessed(String version) {
-        return isInherited() ? !isAtVersion(version) : content.guessed != null && content.guessed.contains(version);
     }
 
     /** The versions that were first seen after one that it {@link #hasHad}. */
@@ -132,28 +158,47 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
                 content.versions,
                 content.current,
                 content.retired,
-                content.guessed,
+                content.unnamed,
+                content.left,
                 content.source);
+    }
+
+    /** The same record, to none of whose versions a start may return. */
+    FileRecord retired() {
+        return withHistory(content.versions, Set.copyOf(content.versions), content.unnamed);
+    }
+
+    /** The record for a named file, to which a version is new if only a file without a name has had it. */
+    FileRecord forNamed(String version) {
+        List<String> versions = new ArrayList<>(content.versions);
+        Set<String> retired = new HashSet<>(content.retired);
+        Set<String> unnamed = new HashSet<>(name == null ? content.versions : content.unnamed);
+        if (unnamed.remove(version) && !isAtVersion(version)) {
+            versions.remove(version);
+            retired.remove(version);
+        }
+        return withHistory(versions, retired, unnamed);
+    }
+
+    private FileRecord withHistory(List<String> versions, Set<String> retired, Set<String> unnamed) {
+        Content changed = new Content(
+                content.declarations,
+                content.announced,
+                versions,
+                content.current,
+                retired,
+                unnamed,
+                content.left,
+                content.source);
+        return new FileRecord(id, name, path, changed);
     }
 
     /**
-     * The content after a file that may be a later version has changed some of what it declares.
-     *
-     * @param retires whether no start may return to any of its versions
+     * @param left for each object, the values that the file has left in place; empty to forget the object
+     * @param retiresOthers whether no start may return to another of the known versions
      */
-    Content overruled(Map<String, Map<String, String>> declarations, boolean retires) {
-        return new Content(
-                declarations,
-                content.announced,
-                content.versions,
-                content.current,
-                retires ? Set.copyOf(content.versions) : content.retired,
-                content.guessed,
-                content.source);
-    }
-
-    /** @param retiresOthers whether no start may return to another of the known versions */
-    Content finished(LoadedFile file, boolean retiresOthers) {
+    Content finished(
+            LoadedFile file, Function<DeclarationId, Optional<Map<String, String>>> left, boolean retiresOthers) {
         List<String> versions = hasHad(file.version())
                 ? content.versions
                 : Stream.concat(Stream.of(file.version()), content.versions.stream())
@@ -162,9 +207,11 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         Set<String> retired = versions.stream()
                 .filter(version -> !version.equals(file.version()) && (retiresOthers || hasRetired(version)))
                 .collect(Collectors.toSet());
-        Set<String> guessed = versions.stream()
-                .filter(version -> !version.equals(file.version()) && isGuessed(version))
-                .collect(Collectors.toSet());
-        return new Content(file.declarations(), Set.of(), versions, file.version(), retired, guessed, file.source());
+        Map<String, Map<String, String>> kept = new LinkedHashMap<>(); // what was dropped last comes first
+        ids().flatMap(object -> left.apply(object).map(values -> Map.entry(object.text(), values)).stream())
+                .limit(MAX_LEFT)
+                .forEach(entry -> kept.put(entry.getKey(), entry.getValue()));
+        return new Content(
+                file.declarations(), Set.of(), versions, file.version(), retired, content.unnamed, kept, file.source());
     }
 }

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.Strings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queue files that are applied together.
@@ -89,8 +91,17 @@ record GivenFiles(List<Source> sources, List<String> missing, List<Value> conten
             String path = Source.absolute(file);
             return Optional.ofNullable(byPath.get(path))
                     .or(() -> Optional.ofNullable(new File(path).getParent()).map(byPath::get))
-                    .orElseGet(() -> Source.local(path, null));
+                    .orElseGet(() -> Source.local(path, nameOfIncluded(path)));
         });
+    }
+
+    /** Only ElasticMQ's file includes others. They cannot be given a name, so they derive one from its name. */
+    private @Nullable String nameOfIncluded(String path) {
+        return sources.stream()
+                .filter(source -> source.name() != null && QueueFile.hasElasticMqSuffix(source.file()))
+                .map(source -> source.name() + ":" + Strings.CS.removeStart(path, new File(source.path()).getParent()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The files, for a message. */

@@ -45,6 +45,10 @@ record LoadedFile(Source origin, Map<String, Map<String, String>> declarations, 
         return loaded;
     }
 
+    boolean isNamed() {
+        return origin.name() != null;
+    }
+
     Stream<DeclarationId> ids() {
         return declarations.keySet().stream().map(DeclarationId::new);
     }

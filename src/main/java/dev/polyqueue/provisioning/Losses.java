@@ -46,6 +46,11 @@ public final class Losses {
         return Optional.ofNullable(loss);
     }
 
+    /** Whether a value says how long a queue or its archive keeps messages. */
+    static boolean isPeriod(Difference difference) {
+        return List.of("MessageRetentionPeriod", ArchivePeriod.KEY).contains(difference.key());
+    }
+
     private static boolean isLower(Difference change) {
         return NumberUtils.toLong(change.to(), Long.MAX_VALUE) < NumberUtils.toLong(change.from(), Long.MAX_VALUE);
     }

@@ -85,6 +85,10 @@ public record QueueFile(
 
     /** Whether this is an ElasticMQ configuration file rather than YAML. */
     public boolean isElasticMq() {
+        return hasElasticMqSuffix(name);
+    }
+
+    static boolean hasElasticMqSuffix(String name) {
         return name.toLowerCase(Locale.ROOT).endsWith(ELASTICMQ);
     }
 

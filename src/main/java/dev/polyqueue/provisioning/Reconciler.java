@@ -213,11 +213,30 @@ public final class Reconciler {
                     Step.of(Action.CHANGE, declared, applied).losing(isPlan && !losses.isEmpty() ? losses : null));
         }
         if (changes.isRecorded()) {
-            List<Difference> drift = remaining.apply(Edits.all(declared));
-            if (!drift.isEmpty()) {
-                listener.accept(Step.of(Action.KEEP, declared, drift));
-            }
+            reportRemaining(declared, remaining);
             changes.keptKeys(declared.id()).forEach((key, file) -> reportKept(key + " of " + declared.title(), file));
+        }
+    }
+
+    private void reportRemaining(Declared declared, Function<Edits, List<Difference>> remaining) {
+        List<Difference> drift = remaining.apply(Edits.all(declared));
+        if (!drift.isEmpty()) {
+            Step keep = Step.of(Action.KEEP, declared, drift);
+            listener.accept(
+                    drift.stream().anyMatch(Losses::isPeriod)
+                                    && changes.editsOf(declared).isUnnamed()
+                            ? keep.noting("To let an edit shorten a period that holds messages, " + Edits.ADD_A_NAME)
+                            : keep);
+        }
+        Set<String> left = changes.leftKeys(declared.id());
+        String keys = left.isEmpty()
+                ? ""
+                : remaining.apply(Edits.resetting(left)).stream()
+                        .map(Difference::key)
+                        .collect(Collectors.joining(", "));
+        if (!keys.isEmpty()) {
+            listener.accept(Step.leftByUnnamed(
+                    keys + " of " + declared.title(), declared.location().file(), "reset it"));
         }
     }
 

@@ -53,6 +53,20 @@ public record Step(
         return new Step(Action.LEAVE, object, null, List.of(), reason, null);
     }
 
+    /** @param remedy what the user can do to it */
+    static Step leftByUnnamed(String object, String file, String remedy) {
+        return leave(
+                object,
+                "Left " + object + ", which a file without a name declared at the path of " + file + ". If no other"
+                        + " application needs it, " + remedy + " by hand. For later edits to do that, "
+                        + Edits.ADD_A_NAME);
+    }
+
+    /** Adds a sentence to the {@link #explanation}. */
+    Step noting(String note) {
+        return new Step(action, object, location, differences, explanation() + ". " + note, loss);
+    }
+
     Step losing(@Nullable String how) {
         return new Step(action, object, location, differences, reason, how);
     }

@@ -147,7 +147,7 @@ class FileEditsIT extends RestartFixture {
     static final String BARE = FILE.replaceAll("(?m)^\\+.*\n", "").replaceAll("(?m)^.", "");
 
     /** Takes a retention for both queues, as in {@code ", MessageRetentionPeriod: 60"}. */
-    private static final String QUEUES = "{sqs: {queues: [{name: q%1$s}]}, mns: {queues: [{name: q%1$s}]}}";
+    private static final String QUEUES = NAMED + "sqs: {queues: [{name: q%1$s}]}\nmns: {queues: [{name: q%1$s}]}";
 
     @AutoClose
     private final SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
@@ -186,17 +186,17 @@ class FileEditsIT extends RestartFixture {
 
     @Test
     void addedValuesAreSetAndRemovedOnesAreResetInEveryApi() {
-        start(FULL);
+        start(NAMED + FULL);
         String full = state();
         emptyServer();
-        start(BARE);
+        start(NAMED + BARE);
         String bare = state();
 
-        assertThat(start(FULL)).doesNotContain(DIFFERS);
+        assertThat(start(NAMED + FULL)).doesNotContain(DIFFERS);
         assertThat(state()).isEqualTo(full).isNotEqualTo(bare);
-        assertThat(start(FULL)).contains("0 created, 0 changed").doesNotContain(DIFFERS, "Removed");
+        assertThat(start(NAMED + FULL)).contains("0 created, 0 changed").doesNotContain(DIFFERS, "Removed");
 
-        assertThat(start(BARE))
+        assertThat(start(NAMED + BARE))
                 .contains("Removed trigger from jobs to billing", "Removed MNS subscription gone to news", "3 removed")
                 .doesNotContain(DIFFERS);
         assertThat(state()).isEqualTo(bare);
@@ -286,7 +286,7 @@ class FileEditsIT extends RestartFixture {
 
     @Test
     void anArchiveWithMessagesIsShortenedOnlyByAnEdit() {
-        String file = """
+        String file = NAMED + """
                 sqs: {queues: [{name: q, archive: %1$s}]}
                 oci: {compartmentId: shop, queues: [{displayName: q, archive: %1$s}]}
                 mns: {queues: [{name: q, archive: %1$s}]}
@@ -296,10 +296,7 @@ class FileEditsIT extends RestartFixture {
         start(file.formatted("1h"));
         assertArchives("1h");
         start(file.formatted("7d"));
-        server.database().jdbc().update("""
-                INSERT INTO archive_usage
-                SELECT queue.id, 1, 1, 1, archive_ms, 0, 0, 0, consumer_group_id
-                FROM queue JOIN consumer_group ON queue.id = queue_id WHERE archive_ms = 604800000""");
+        fillWeekLongArchives();
 
         assertThat(start(file.formatted("1h"))).as("a branch switch").contains("archive is 7d instead of 1h");
         assertArchives("7d");
@@ -355,9 +352,9 @@ class FileEditsIT extends RestartFixture {
 
     @Test
     void anEmptiedFileRemovesTriggersAndSubscriptionsButNothingElse() {
-        start(FULL);
+        start(NAMED + FULL);
 
-        assertThat(start("{}")).contains("0 changed", "7 removed");
+        assertThat(start(NAMED)).contains("0 changed", "7 removed");
 
         assertThat(state())
                 .doesNotContain("triggers", "subscriptions")
@@ -366,7 +363,7 @@ class FileEditsIT extends RestartFixture {
 
     @Test
     void aConsumerGroupThatIsNoLongerDeclaredKeepsItsCapability() {
-        String file = "oci: {queues: [{displayName: q, compartmentId: c%s}]}";
+        String file = NAMED + "oci: {queues: [{displayName: q, compartmentId: c%s}]}";
         start(file.formatted(", capabilities: [{type: CONSUMER_GROUPS}, {type: LARGE_MESSAGES}],"
                 + " consumerGroups: [{displayName: audit}]"));
 
@@ -392,15 +389,15 @@ class FileEditsIT extends RestartFixture {
 
     @Test
     void forwardingCanChangeItsDirection() {
-        start("sqs: {queues: [{name: a, copyTo: b}, {name: b}]}");
-        start("sqs: {queues: [{name: a}, {name: b, copyTo: a}]}");
+        start(NAMED + "sqs: {queues: [{name: a, copyTo: b}, {name: b}]}");
+        start(NAMED + "sqs: {queues: [{name: a}, {name: b, copyTo: a}]}");
         assertThat(state()).contains("copyTo: a").doesNotContain("copyTo: b");
     }
 
     @Test
     void aRemovedVisibilityTimeoutMustStillSuitItsTrigger() {
-        String file =
-                "{sqs: {queues: [{name: q%s}]}, lambda: {functions: [{name: f, Timeout: 60, triggers: [{queue: q}]}]}}";
+        String file = NAMED + "sqs: {queues: [{name: q%s}]}\n"
+                + "lambda: {functions: [{name: f, Timeout: 60, triggers: [{queue: q}]}]}";
         start(file.formatted(", VisibilityTimeout: 60"));
         assertThatThrownBy(() -> start(file.formatted(""))).hasMessageContaining("Raise the VisibilityTimeout of q");
     }
@@ -442,11 +439,11 @@ class FileEditsIT extends RestartFixture {
     @Test
     void theChangesToElasticMqsFileAreAppliedInTheSameWay() {
         String file = "aws.region = us-east-1\nqueues.q { defaultVisibilityTimeout = 10 seconds, %s }";
-        startWith(file("elasticmq.conf", file.formatted("delay = 5 seconds")));
+        startWith("shop=" + file("elasticmq.conf", file.formatted("delay = 5 seconds")));
         sqs.setQueueAttributes(
                 queue -> queue.queueUrl(url("q")).attributes(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "20")));
 
-        startWith(file("elasticmq.conf", file.formatted("receiveMessageWait = 2 seconds")));
+        startWith("shop=" + file("elasticmq.conf", file.formatted("receiveMessageWait = 2 seconds")));
 
         assertThat(SdkClients.attributes(sqs, url("q")))
                 .containsEntry(QueueAttributeName.VISIBILITY_TIMEOUT, "20")

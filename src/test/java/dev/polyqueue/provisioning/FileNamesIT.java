@@ -21,8 +21,6 @@ import software.amazon.awssdk.services.sns.SnsClient;
 /** Declarations belong to a name. Without one, a start removes nothing that could be another application's. */
 class FileNamesIT extends RestartFixture {
 
-    private static final String NAMED = "name: shop\n";
-
     /** An application that subscribes its own queue to a shared topic. */
     private static final String SNS = """
             sqs: {queues: [{name: %1$s}]}
@@ -51,17 +49,16 @@ class FileNamesIT extends RestartFixture {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {NAMED, ""})
-    void aSingleServerFollowsEditsAndBranches(String name) {
+    @Test
+    void aSingleServerFollowsEditsAndBranches() {
         for (int round = 0; round < 2; round++) {
-            start(name + MAIN);
+            start(NAMED + MAIN);
             assertThat(state()).contains("queue: a").doesNotContain("queue: b", "DelaySeconds", "triggers");
 
-            start(name + BRANCH);
+            start(NAMED + BRANCH);
             assertThat(state()).contains("queue: a", "queue: b", "DelaySeconds: 5", "triggers");
         }
-        assertThat(start(name + BRANCH.replace("{queue: a}, ", "").replace("{name: b}", "{name: b}, {name: c}")))
+        assertThat(start(NAMED + BRANCH.replace("{queue: a}, ", "").replace("{name: b}", "{name: b}, {name: c}")))
                 .contains("1 created", "1 removed");
         assertThat(problems()).isEmpty();
     }
@@ -109,7 +106,7 @@ class FileNamesIT extends RestartFixture {
     }
 
     @Test
-    void whatWasLeftIsAProblemUntilItIsDeletedAndThenEditsWorkAgain() {
+    void whatWasLeftIsAProblemUntilItIsDeletedAndANameLetsEditsRemove() {
         String file = "sns: {topics: [{name: t, subscriptions: [%s]}]}";
         start(file.formatted("{queue: a}, {queue: c}"));
         for (int round = 0; round < 2; round++) {
@@ -120,19 +117,9 @@ class FileNamesIT extends RestartFixture {
         unsubscribe("a");
         assertThat(problems()).isEmpty();
 
-        start(file.formatted("{queue: b}"));
+        start(NAMED + file.formatted("{queue: b}, {queue: c}"));
+        start(NAMED + file.formatted("{queue: b}"));
         assertThat(state()).contains("queue: b").doesNotContain("queue: c");
-    }
-
-    @Test
-    void aSubscriptionThatTwoUnnamedFilesShareStaysUntilBothDropIt() {
-        String file = "sns: {topics: [{name: t, subscriptions: [%s]}]}";
-        start(file.formatted("{queue: a}, {queue: c}"));
-        start(file.formatted("{queue: b}, {queue: c}"));
-
-        start(file.formatted("{queue: b}"));
-
-        assertThat(state()).contains("queue: a", "queue: b", "queue: c");
     }
 
     @Test
@@ -148,26 +135,6 @@ class FileNamesIT extends RestartFixture {
 
         start(NAMED + TRIGGER.formatted("q", "old"));
         assertThat(start(NAMED + TRIGGER.formatted("q", "new"))).contains("Removed trigger from q to old");
-    }
-
-    @Test
-    void aTriggerThatTwoUnnamedFilesShareNeverCompetesWithItsSuccessor() {
-        String file = """
-                sqs: {queues: [{name: a}, {name: b}]}
-                sns: {topics: [{name: t, subscriptions: [{queue: %s}]}]}
-                lambda: {functions: [{name: f, triggers: [{queue: %s}]}]}
-                """;
-        start(file.formatted("x", "a"));
-        start(file.formatted("y", "a"));
-        String before = state();
-
-        assertThatThrownBy(() -> start(file.formatted("y", "b")))
-                .hasMessageContainingAll("trigger from a to f", "delete that trigger");
-        assertThat(state()).isEqualTo(before);
-
-        deleteTrigger("a", "f");
-        start(file.formatted("y", "b"));
-        assertThat(state()).contains("queue: b", "queue: x").doesNotContain("queue: a");
     }
 
     @Test
@@ -203,17 +170,6 @@ class FileNamesIT extends RestartFixture {
         server.database().jdbc().update("UPDATE applied_file SET path = '/other' || path");
 
         startWith(QueueFileFixture.file(directory, "queues.yaml", "sns: {topics: [{name: t}]}"));
-
-        assertThat(state()).contains("queue: a");
-    }
-
-    @Test
-    void anotherDirectorysFileThatDeclaresTheFunctionLeavesItsTrigger() throws IOException {
-        Path directory = Files.createTempDirectory(Path.of("target"), "application");
-        startWith(QueueFileFixture.file(directory, "queues.yaml", TRIGGER.formatted("a", "f")));
-        server.database().jdbc().update("UPDATE applied_file SET path = '/other' || path");
-
-        startWith(QueueFileFixture.file(directory, "queues.yaml", "lambda: {functions: [{name: f}]}"));
 
         assertThat(state()).contains("queue: a");
     }
@@ -259,60 +215,6 @@ class FileNamesIT extends RestartFixture {
                             path.toString(),
                             content);
         }
-    }
-
-    @Test
-    void theFirstStartAfterAnUpgradeRemovesNothingWithAnOldVersionOrANewOne() throws IOException {
-        start(BRANCH);
-        String before = state();
-        inheritRecords(folder.resolve("q.yaml"));
-
-        assertThat(start(MAIN)).contains("is outdated");
-        assertThat(start(BRANCH.replace("{queue: a}, ", ""))).contains("Left SNS subscription");
-
-        assertThat(state()).isEqualTo(before);
-    }
-
-    @Test
-    void aSingleServerFollowsBranchesAgainOnceItHasStartedWithTheInheritedVersion() throws IOException {
-        start(BRANCH);
-        inheritRecords(folder.resolve("q.yaml"));
-        start(BRANCH);
-
-        assertThat(start(MAIN)).contains("2 removed");
-    }
-
-    @Test
-    void twoApplicationsThatAnEarlierBuildTookForOneGetTheirOwnRecords() {
-        start(SNS.formatted("b"));
-        String ofB = server.database()
-                .jdbc()
-                .queryForObject("SELECT content::jsonb ->> 'current' FROM applied_file", String.class);
-        emptyServer();
-        start(SNS.formatted("a"));
-        server.database().jdbc().update("""
-                UPDATE applied_file SET content = (content::jsonb - 'current' - 'retired' - 'guessed')
-                  || jsonb_build_object('versions', jsonb_build_array(content::jsonb ->> 'current', ?::text))
-                """, ofB);
-        start(SNS.formatted("a"));
-        assertThat(apply(SNS.formatted("a") + "mns: {queues: [{name: more}]}")).contains("1 created");
-
-        assertThat(start(SNS.formatted("b"))).doesNotContain("outdated");
-
-        assertThat(state()).contains("queue: a", "queue: b");
-    }
-
-    @Test
-    void anInheritedRecordLetsAReleaseMoveItsTrigger() throws IOException {
-        Path release = Files.createTempDirectory(Path.of("target"), "release");
-        start(BRANCH);
-        inheritRecords(Path.of("/releases/1").resolve(release).resolve("queues.yaml"));
-
-        String log = startWith("./"
-                + QueueFileFixture.file(
-                        release, "queues.yaml", BRANCH.replace("triggers: [{queue: b", "triggers: [{queue: a")));
-
-        assertThat(log).contains("Removed trigger from b to f", "1 created", "1 removed");
     }
 
     @Test

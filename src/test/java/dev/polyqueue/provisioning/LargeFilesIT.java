@@ -39,7 +39,7 @@ class LargeFilesIT extends RestartFixture {
                 for (String text :
                         List.of(all.replace("FLAG", "false"), all.replace("FLAG", "true"), file.formatted(""))) {
                     hibernate.clear();
-                    start(text);
+                    startWith("shop=" + file("q.yaml", text));
                     assertThat(hibernate.getEntityLoadCount()).isLessThan(DECLARATIONS * MAX_ROWS_EACH);
                 }
             });

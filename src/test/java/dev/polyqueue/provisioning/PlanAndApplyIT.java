@@ -36,7 +36,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** The commands {@code plan} and {@code apply} on one server. */
 class PlanAndApplyIT extends RestartFixture {
 
-    private static final String NAMED = "name: shop\n";
     private static final String BEFORE = """
             sqs: {queues: [{name: a}, {name: b}]}
             sns: {topics: [{name: t, subscriptions: [{queue: a}]}]}
@@ -305,7 +304,8 @@ class PlanAndApplyIT extends RestartFixture {
         assertThat(apply("sns: {topics: [{name: t}]}")).contains("= leave", "name: shop");
 
         assertThat(state()).isEqualTo(before);
-        assertThat(start(AFTER)).doesNotContain("outdated");
+        assertThat(start(AFTER)).contains("is outdated", "another application's file, add a name");
+        assertThat(start(NAMED + AFTER)).contains("0 created, 0 changed");
     }
 
     @Test
@@ -323,7 +323,7 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, true", "true, true", "false, false", "true, false"})
+    @CsvSource({"true, true", "false, false", "true, false"})
     void aTriggerThatWasDeletedToLetApplyReplaceItStaysReplaced(boolean gainsName, boolean keepsFunction) {
         String file =
                 "sqs: {queues: [{name: a}, {name: b}]}\nlambda: {functions: [{name: %s, triggers: [{queue: %s}]}]}";
@@ -334,7 +334,7 @@ class PlanAndApplyIT extends RestartFixture {
         assertThat(run(1, "apply", clientFile(edited), "--yes")).contains("delete that trigger");
         deleteTrigger("a", "f");
 
-        assertThat(apply(edited).contains("is new to this server")).isNotEqualTo(keepsFunction);
+        assertThat(apply(edited).contains("is new to this server")).isEqualTo(gainsName && !keepsFunction);
 
         String after = state();
         assertThat(start(old)).contains("is outdated");
@@ -349,7 +349,7 @@ class PlanAndApplyIT extends RestartFixture {
 
         for (int round = 0; round < 2; round++) {
             assertThat(apply(first)).contains("DelaySeconds 5 -> 3", "= leave");
-            assertThat(start(AFTER)).contains("is outdated", "Name the file first");
+            assertThat(start(AFTER)).contains("is outdated");
             assertThat(start(first)).doesNotContain("is outdated");
             assertThat(state()).contains("DelaySeconds: 3", "queue: b");
 

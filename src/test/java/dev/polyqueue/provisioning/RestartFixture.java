@@ -31,6 +31,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @Slow
 abstract class RestartFixture {
 
+    static final String NAMED = "name: shop\n";
     static final String DIFFERS = "differs from its declaration";
 
     final TestServer server = SharedServer.EXCLUSIVE.get();
@@ -69,6 +70,14 @@ abstract class RestartFixture {
         QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", queue);
         functions.deleteMapping(
                 functions.findMapping(key, function).orElseThrow().id());
+    }
+
+    /** Makes each archive whose period is seven days count a message. */
+    void fillWeekLongArchives() {
+        server.database().jdbc().update("""
+                INSERT INTO archive_usage
+                SELECT queue.id, 1, 1, 1, archive_ms, 0, 0, 0, consumer_group_id
+                FROM queue JOIN consumer_group ON queue.id = queue_id WHERE archive_ms = 604800000""");
     }
 
     Path file(String name, String text) {

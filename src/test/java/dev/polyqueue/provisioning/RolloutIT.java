@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sns.SnsClient;
@@ -38,6 +41,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 /** Queue files on servers that share a database. */
 @Slow
 @UsesServerPair
+@ResourceLock(value = Resources.SYSTEM_OUT, mode = ResourceAccessMode.READ) // others read what their starts log
 class RolloutIT {
 
     private final TestServer first = ServerPair.first();
@@ -155,18 +159,31 @@ class RolloutIT {
     }
 
     @Test
-    void aFileWhoseOwnRecordIsInUseDoesNotTakeThatOfAStoppedApplication() {
+    void anOldServerDoesNotBringBackALeftoverThatWasDeletedUntilItsFileHasAName() {
         QueueFileFixture.restart(first, file(false, "a").toString());
-        QueueFileFixture.restart(first, file(false, "b").toString());
-
         QueueFileFixture.restart(second, file(false).toString());
+        try (SnsClient sns = Sns.client(first.url(), "x", "x", "us-east-1")) {
+            sns.listSubscriptionsByTopic(request -> request.topicArn(topic()))
+                    .subscriptions()
+                    .forEach(each -> sns.unsubscribe(request -> request.subscriptionArn(each.subscriptionArn())));
+        }
 
-        assertThat(subscribed()).containsExactlyInAnyOrder("a", "b");
+        QueueFileFixture.restart(first, file(false, "a").toString());
+
+        assertThat(subscribed()).isEmpty();
+        assertThat(QueueFileFixture.problems(first.url()))
+                .singleElement()
+                .asString()
+                .contains("is outdated", "add a name");
+
+        QueueFileFixture.restart(first, file(true, "a").toString());
+        assertThat(subscribed()).containsExactly("a");
+        assertThat(QueueFileFixture.problems(first.url())).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUnnamedSubscriberComesBackBesideThePublisherThatWasTakenForItsEdit(boolean isNamed) {
+    void aPublishersFileCountsAsAnEditThatUnsubscribesOnlyIfItHasTheSameName(boolean isNamed) {
         QueueFileFixture.restart(first, file(isNamed, "a").toString());
         QueueFileFixture.restart(first, file(isNamed).toString());
 

@@ -57,21 +57,18 @@ class SeveralFilesIT extends RestartFixture {
             assertThat(start(WITH) + start(UNRELATED)).doesNotContain("Removed");
         }
         assertThat(state()).contains(OPTIONAL_PARTS);
-
-        start(WITHOUT);
-        assertThat(state()).doesNotContain(OPTIONAL_PARTS);
     }
 
     @Test
     void whatTwoServersDeclareStaysUntilBothDropIt() {
-        start(WITH);
-        Path other = file("other.yaml", WITH);
-        startWith(other);
+        start(NAMED + WITH);
+        startWith("other=" + file("other.yaml", WITH));
 
-        assertThat(start(WITHOUT)).contains("Kept trigger from q to f, because " + other, "Kept DelaySeconds of SQS");
+        assertThat(start(NAMED + WITHOUT))
+                .contains("Kept trigger from q to f, because other", "Kept DelaySeconds of SQS");
         assertThat(state()).contains(OPTIONAL_PARTS);
 
-        startWith(file("other.yaml", WITHOUT));
+        startWith("other=" + file("other.yaml", WITHOUT));
         assertThat(state()).doesNotContain(OPTIONAL_PARTS);
     }
 
@@ -86,13 +83,13 @@ class SeveralFilesIT extends RestartFixture {
     void aMissingOptionalFileRemovesNothing() throws IOException {
         Path main = file("main.yaml", UNRELATED);
         Path extra = file("extra.yaml", WITH);
-        startWith(main, "optional:" + extra);
+        startWith(main, "optional:extra=" + extra);
         Files.delete(extra);
 
-        startWith(main, "optional:" + extra);
+        startWith(main, "optional:extra=" + extra);
         assertThat(state()).contains(OPTIONAL_PARTS);
 
-        startWith(main, "optional:" + file("extra.yaml", WITHOUT));
+        startWith(main, "optional:extra=" + file("extra.yaml", WITHOUT));
         assertThat(state()).doesNotContain(OPTIONAL_PARTS);
     }
 
@@ -111,23 +108,25 @@ class SeveralFilesIT extends RestartFixture {
                       PolicyDocument: {Statement: [{Effect: Allow, Principal: "*", Action: "sqs:*"}]}
                 """;
         Path extra = file("extra.yaml", policy);
-        startWith(main, "optional:" + extra);
+        startWith(main, "optional:extra=" + extra);
         Files.delete(extra);
 
-        startWith(main, "optional:" + extra);
+        startWith(main, "optional:extra=" + extra);
         assertThat(state()).contains("Policy");
 
-        startWith(main, file("extra.yaml", "Resources: {T: {Type: AWS::SNS::Topic, Properties: {TopicName: t}}}"));
+        startWith(
+                main,
+                "extra=" + file("extra.yaml", "Resources: {T: {Type: AWS::SNS::Topic, Properties: {TopicName: t}}}"));
         assertThat(state()).doesNotContain("Policy");
     }
 
     @Test
     void anEditIsAppliedWhileAnOptionalFileIsMissing() throws IOException {
         Path extra = file("extra.yaml", UNRELATED);
-        startWith(file("main.yaml", WITH), "optional:" + extra);
+        startWith(file("main.yaml", NAMED + WITH), "optional:" + extra);
         Files.delete(extra);
 
-        startWith(file("main.yaml", WITHOUT), "optional:" + extra);
+        startWith(file("main.yaml", NAMED + WITHOUT), "optional:" + extra);
 
         assertThat(state()).doesNotContain(OPTIONAL_PARTS);
     }
@@ -177,27 +176,27 @@ class SeveralFilesIT extends RestartFixture {
 
     @Test
     void declarationsCanMoveBetweenTwoFiles() {
-        startWith(file("a.yaml", WITH), file("b.yaml", UNRELATED));
+        startWith("a=" + file("a.yaml", WITH), "b=" + file("b.yaml", UNRELATED));
         setDelay(7);
 
-        assertThat(startWith(file("a.yaml", UNRELATED), file("b.yaml", WITH)))
+        assertThat(startWith("a=" + file("a.yaml", UNRELATED), "b=" + file("b.yaml", WITH)))
                 .contains("0 created, 0 changed")
                 .doesNotContain("Removed");
 
-        startWith(file("a.yaml", UNRELATED), file("b.yaml", WITHOUT));
+        startWith("a=" + file("a.yaml", UNRELATED), "b=" + file("b.yaml", WITHOUT));
         assertThat(state()).doesNotContain(OPTIONAL_PARTS);
     }
 
     @Test
     void aFailedStartIsUndoneByTheOldFileAndFinishedByTheNewOne() {
-        start(WITHOUT);
-        failBeforeRecording(WITH);
+        start(NAMED + WITHOUT);
+        failBeforeRecording(NAMED + WITH);
         assertThat(state()).contains(OPTIONAL_PARTS);
-        start(WITHOUT);
+        start(NAMED + WITHOUT);
         assertThat(state()).doesNotContain(OPTIONAL_PARTS);
 
-        failBeforeRecording(WITH);
-        assertThat(start(WITH)).contains("0 created, 0 changed").doesNotContain(DIFFERS);
+        failBeforeRecording(NAMED + WITH);
+        assertThat(start(NAMED + WITH)).contains("0 created, 0 changed").doesNotContain(DIFFERS);
     }
 
     /** Only the record of a finished start announces nothing. */
@@ -214,12 +213,12 @@ class SeveralFilesIT extends RestartFixture {
 
     @Test
     void aServerWaitsWhileAnotherAppliesItsFile() {
-        start(WITHOUT);
+        start(NAMED + WITHOUT);
         CompletableFuture<String> first;
         CompletableFuture<Void> second;
         try (HeldLock lock = new HeldLock(server.database(), "SELECT 1 FROM applied_file FOR UPDATE")) {
-            first = lock.block(() -> start(WITH));
-            Path old = file("q.yaml", WITHOUT);
+            first = lock.block(() -> start(NAMED + WITH));
+            Path old = file("q.yaml", NAMED + WITHOUT);
             assertThat(server.database()
                             .jdbc()
                             .queryForObject(

@@ -49,7 +49,7 @@ class UnchangeableSettingsIT {
 
         assertThat(apply(fifo.replace("true", "FALSE").replace("600", "60") + "      timeoutInSeconds: 1", output))
                 .contains("isContentBasedDedupEnabled is TRUE and cannot be changed to FALSE; delete the queue")
-                .contains("deduplicationWindowSeconds is 600 and cannot be changed to 60;", "q.yaml:6:19")
+                .contains("deduplicationWindowSeconds is 600 and cannot be changed to 60;", "q.yaml:7:19")
                 .contains("Changed OCI queue orders: timeoutInSeconds");
         assertThat(apply(plain.formatted("orders", ", queueType: STANDARD"), output))
                 .contains("queueType is FIFO and cannot be changed to STANDARD;");

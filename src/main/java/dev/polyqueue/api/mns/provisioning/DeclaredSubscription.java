@@ -195,10 +195,10 @@ record DeclaredSubscription(
         return draft;
     }
 
-    /** An endpoint cannot be changed, so a subscription that the file has moved is created anew. */
+    /** An endpoint cannot be changed, so a subscription that a named file has moved is created anew. */
     @Override
     public boolean replaces(Subscription existing, Edits edits) {
-        return edits.changedInOwnFile(ENDPOINT) && !isSame(existing.endpoint(), draft.endpoint());
+        return !edits.isUnnamed() && edits.changedInOwnFile(ENDPOINT) && !isSame(existing.endpoint(), draft.endpoint());
     }
 
     @Override
@@ -231,7 +231,10 @@ record DeclaredSubscription(
         if (!isSame(present.endpoint(), draft.endpoint())) {
             String change = HttpAddress.withoutSecrets(present.endpoint().address()) + " and cannot be changed to "
                     + HttpAddress.withoutSecrets(draft.endpoint().address());
-            reconciler.reportImpossible(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
+            String note = reconciler.changes().editsOf(this).isUnnamed()
+                    ? ". For later edits to do that, " + Edits.ADD_A_NAME
+                    : "";
+            reconciler.reportImpossible(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN + note);
         }
         if (changesByKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();

@@ -66,10 +66,10 @@ record DeclaredFunction(
                 AwsError.SERVICE_UNAVAILABLE::exception);
     }
 
-    /** No API changes a function, so without a record, the settings that are left out return to their defaults. */
+    /** No API changes a function, so without a record, a named file resets the settings that it leaves out. */
     private FunctionDefinition applyTo(FunctionDefinition present, Edits edits) {
         Function<String, FunctionDefinition> source =
-                name -> edits.isUnrecorded() || edits.touches(name) ? definition : present;
+                name -> (edits.isUnrecorded() && !edits.isUnnamed()) || edits.touches(name) ? definition : present;
         return new FunctionDefinition(
                 source.apply(FunctionReader.ENDPOINT).endpoint(),
                 source.apply(FunctionReader.CONCURRENCY).concurrency(),
