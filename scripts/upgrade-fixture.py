@@ -2,392 +2,50 @@
 """Records what a released jar stores, for StoredFormatsIT: upgrade-fixture.py <jar> <name> <empty database's URI>
 
 The jar writes everything through its public APIs, under a frozen clock so that the data never ages. The fixture is a
-dump of the result, and the jar's own answers to requests that read it all back. Needs pg_dump.
+dump of the result, the jar's queue files, and its own answers to requests that read it all back. Needs pg_dump.
 """
 
 import json
 import os
 import re
-import socket
 import subprocess
 import sys
 import threading
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, field, replace
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from dataclasses import replace
+from http.server import ThreadingHTTPServer
 from pathlib import Path
-from typing import Any
-from urllib.error import HTTPError
-from urllib.parse import quote, urlencode
-from urllib.request import ProxyHandler, Request, build_opener
 
-FIXTURES = Path(__file__).parent.parent / "src/test/resources/formats"
-QUEUES = "arn:aws:sqs:us-east-1:000000000000:"
-TOPICS = "arn:aws:sns:us-east-1:000000000000:"
-JSON = {"Content-Type": "application/json"}
-FORM = {"Content-Type": "application/x-www-form-urlencoded"}
-
-
-def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as unused:
-        return int(unused.getsockname()[1])
-
-
-SERVER = f"127.0.0.1:{free_port()}"
-ENDPOINT = f"127.0.0.1:{free_port()}"
-
-
-def wait_for(condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 120
-    while not condition():
-        if time.monotonic() > deadline:
-            sys.exit("Timed out")
-        time.sleep(0.1)
-
-
-@dataclass
-class Call:
-    method: str
-    path: str
-    body: str = ""
-    headers: dict[str, str] = field(default_factory=dict)
-    until: str = ""  # a text that shows that the background work has ended; the call is repeated until then
-    ignored: tuple[str, ...] = ()  # the names of values that the call itself generates
-
-    def send(self) -> tuple[int, str]:
-        request = Request(f"http://{SERVER}{self.path}", self.body.encode() or None, self.headers, method=self.method)
-        try:
-            response = build_opener(ProxyHandler({})).open(request, timeout=60)
-        except HTTPError as refusal:
-            response = refusal
-        with response:
-            return response.status, response.read().decode()
-
-    def run(self) -> str:
-        if self.until:
-            wait_for(lambda: self.until in self.send()[1])
-        status, body = self.send()
-        if status >= 300:
-            sys.exit(f"{self}: {status} {body}")
-        return body
-
-    def json(self) -> Any:
-        return json.loads(self.run())
-
-    def element(self, name: str) -> str:
-        return str(re.findall(f"<{name}>(.*?)</{name}>", self.run())[0])
-
-
-class Endpoint(BaseHTTPRequestHandler):
-    """Confirms subscriptions, and fails every push, so that it stays pending."""
-
-    pushes: list[str] = []  # noqa: RUF012 (shared by all requests)
-
-    def do_POST(self) -> None:
-        body = self.rfile.read(int(self.headers["Content-Length"])).decode()
-        self.pushes.append(body)
-        self.send_response(200 if "SubscriptionConfirmation" in body else 500)
-        self.end_headers()
-
-    def log_message(self, *_: object) -> None:
-        pass
-
-
-@dataclass
-class Checks:
-    """The calls that read everything back, in the order in which they run."""
-
-    reads: list[Call] = field(default_factory=list)
-    changes: list[Call] = field(default_factory=list)  # use old receipt handles and deduplication IDs
-    later: list[Call] = field(default_factory=list)  # after all timeouts and delays
-
-
-def rest(method: str, path: str, body: object = None, until: str = "") -> Call:
-    return Call(method, path, "" if body is None else json.dumps(body), JSON, until)
-
-
-def advance(by: str) -> Call:
-    return rest("POST", "/_polyqueue/clock/advance", {"by": by})
-
-
-def sqs(action: str, queue: str = "", until: str = "", **members: object) -> Call:
-    url = {"QueueUrl": f"http://{SERVER}/000000000000/{queue}"} if queue else {}
-    headers = {"Content-Type": "application/x-amz-json-1.0", "X-Amz-Target": f"AmazonSQS.{action}"}
-    return Call("POST", "/", json.dumps(url | members), headers, until)
-
-
-def receive(queue: str, limit: int = 10) -> Call:
-    names = {"MessageSystemAttributeNames": ["All"], "MessageAttributeNames": ["All"]}
-    return sqs("ReceiveMessage", queue, "", MaxNumberOfMessages=limit, **names)
-
-
-def sns(action: str, **parameters: str) -> Call:
-    return Call("POST", "/", urlencode({"Action": action, "Version": "2010-03-31"} | parameters), FORM)
-
-
-def entries(**attributes: str) -> dict[str, str]:
-    return {
-        f"Attributes.entry.{number}.{part}": text
-        for number, pair in enumerate(attributes.items(), 1)
-        for part, text in zip(("key", "value"), pair, strict=True)
-    }
-
-
-def oci(method: str, path: str, body: object = None) -> Call:
-    return rest(method, "/20210201" + path, body)
-
-
-def mns(method: str, path: str, root: str = "", **elements: object) -> Call:
-    content = "".join(f"<{name}>{value}</{name}>" for name, value in elements.items())
-    headers = {"x-mns-version": "2015-06-06", "Content-Type": "text/xml"}
-    return Call(method, path, f"<{root}>{content}</{root}>" if root else "", headers)
-
-
-def mns_open(action: str, **parameters: str) -> Call:
-    return Call("POST", "/?" + urlencode({"Action": action, "Version": "2022-01-19"} | parameters))
-
-
-def write_sqs(checks: Checks) -> None:
-    for suffix in ("", ".fifo"):
-        name, dead = "orders" + suffix, "dead" + suffix
-        kind = {"FifoQueue": "true"} if suffix else {}
-        statement = {"Effect": "Allow", "Principal": "*", "Action": "sqs:SendMessage", "Resource": QUEUES + name}
-        attributes = {
-            "VisibilityTimeout": "600",
-            "MessageRetentionPeriod": "86400",
-            "RedrivePolicy": json.dumps({"deadLetterTargetArn": QUEUES + dead, "maxReceiveCount": 2}),
-            "Policy": json.dumps({"Version": "2012-10-17", "Statement": [statement]}),
-        }
-        sqs("CreateQueue", QueueName=dead, Attributes=kind).run()
-        sqs("CreateQueue", QueueName=name, Attributes=kind | attributes, tags={"team": "Zürich"}).run()
-
-        def send(body: str, group: str, name: str = name, fifo: bool = bool(suffix)) -> Call:
-            order = {"MessageGroupId": group, "MessageDeduplicationId": body} if fifo else {}
-            values = {
-                "kind": {"DataType": "String", "StringValue": "naïve 🙂"},
-                "raw": {"DataType": "Binary", "BinaryValue": "AAEC"},
-            }
-            return sqs("SendMessage", name, "", MessageBody=body, MessageAttributes=values, **order)
-
-        send("dead", "dead").run()
-        for _ in range(2):
-            handle = receive(name).json()["Messages"][0]["ReceiptHandle"]
-            sqs("ChangeMessageVisibility", name, ReceiptHandle=handle, VisibilityTimeout=0).run()
-        receive(name).run()
-        for body, action, members in (
-            ("deleted", "DeleteMessage", {}),
-            ("released", "ChangeMessageVisibility", {"VisibilityTimeout": 0}),
-            ("timed-out", "", {}),
-        ):
-            send(body, body).run()
-            handle = receive(name).json()["Messages"][0]["ReceiptHandle"]
-            if action:
-                checks.changes.append(sqs(action, name, "", ReceiptHandle=handle, **members))
-        for body in ("first", "second", "third"):
-            send(body, "timed-out").run()
-        if suffix:
-            checks.changes.append(send("first", "timed-out"))
-        else:
-            sqs("SendMessage", name, MessageBody="delayed", DelaySeconds=300).run()
-        checks.reads += [sqs("GetQueueAttributes", queue, AttributeNames=["All"]) for queue in (name, dead)]
-        checks.reads.append(sqs("ListQueueTags", name))
-        checks.changes += [receive(dead), receive(name, 1)]
-        checks.later.append(receive(name))
-
-
-def write_tasks(checks: Checks) -> None:
-    """Each task may move one message, and then waits for the clock."""
-    for name in ("moved", "bulk"):
-        policy = json.dumps({"deadLetterTargetArn": f"{QUEUES}{name}-dead", "maxReceiveCount": 1})
-        sqs("CreateQueue", QueueName=f"{name}-dead").run()
-        sqs("CreateQueue", QueueName=name, Attributes={"RedrivePolicy": policy, "VisibilityTimeout": "0"}).run()
-        for number in range(3):
-            sqs("SendMessage", name, MessageBody=str(number)).run()
-        wait_for(lambda name=name: not receive(name).json().get("Messages"))  # type: ignore[misc]
-    source = QUEUES + "moved-dead"
-    sqs("StartMessageMoveTask", SourceArn=source, MaxNumberOfMessagesPerSecond=1).run()
-    rest("POST", "/_polyqueue/queues/bulk-dead/tasks?account=000000000000", {"action": "redrive", "perSecond": 1}).run()
-    checks.reads.append(sqs("ListMessageMoveTasks", SourceArn=source))
-    for name in ("moved", "bulk"):
-        count = {"AttributeNames": ["ApproximateNumberOfMessages"]}
-        sqs("GetQueueAttributes", name, '"1"', **count).run()
-        checks.later.append(sqs("GetQueueAttributes", name, '"3"', **count))
-    checks.later.append(sqs("ListMessageMoveTasks", until="COMPLETED", SourceArn=source))
-
-
-def write_sns(checks: Checks) -> None:
-    topic = sns("CreateTopic", Name="events", **entries(DisplayName="Shop")).element("TopicArn")
-    sns("TagResource", ResourceArn=topic, **{"Tags.member.1.Key": "team", "Tags.member.1.Value": "shop"}).run()
-    sqs("CreateQueue", QueueName="subscriber").run()
-    attributes = entries(RawMessageDelivery="true", FilterPolicyScope="MessageBody", FilterPolicy='{"kind":["order"]}')
-    queue = sns("Subscribe", TopicArn=topic, Protocol="sqs", Endpoint=QUEUES + "subscriber", **attributes)
-    subscription = queue.element("SubscriptionArn")
-    sns("Subscribe", TopicArn=topic, Protocol="http", Endpoint=f"http://{ENDPOINT}/sns").run()
-    wait_for(lambda: Endpoint.pushes)
-    web = sns("ConfirmSubscription", TopicArn=topic, Token=json.loads(Endpoint.pushes[0])["Token"])
-    pushed = web.element("SubscriptionArn")
-    redrive: dict[str, object] = {"deadLetterTargetArn": QUEUES + "dead"}
-    for policy in (redrive, redrive | {"maxReceiveCount": 3}):  # only format 1 accepts the second
-        value = {"AttributeName": "RedrivePolicy", "AttributeValue": json.dumps(policy)}
-        sns("SetSubscriptionAttributes", SubscriptionArn=pushed, **value).send()
-    sns("Publish", TopicArn=topic, Message="pending SNS push").run()
-    sns("CreateTopic", Name="events.fifo", **entries(FifoTopic="true")).run()
-    ordered = sns(
-        "Publish", TopicArn=TOPICS + "events.fifo", Message="a", MessageGroupId="a", MessageDeduplicationId="a"
-    )
-    ordered.run()
-    checks.reads += [
-        sns("GetTopicAttributes", TopicArn=topic),
-        sns("ListTagsForResource", ResourceArn=topic),
-        sns("ListSubscriptions"),
-        sns("GetSubscriptionAttributes", SubscriptionArn=subscription),
-    ]
-    filtered = [sns("Publish", TopicArn=topic, Message=json.dumps({"kind": kind})) for kind in ("order", "other")]
-    checks.changes += [
-        ordered,
-        *(replace(call, ignored=("MessageId",)) for call in filtered),
-        sqs("GetQueueAttributes", "subscriber", AttributeNames=["ApproximateNumberOfMessages"]),
-    ]
-
-
-def write_lambda(checks: Checks) -> None:
-    declared = {"lambda": {"functions": [{"name": "billing", "endpoint": f"http://{ENDPOINT}/billing", "Timeout": 8}]}}
-    rest("PUT", "/_polyqueue/accounts/default", {"queues": json.dumps(declared)}).run()
-    role = "arn:aws:iam::000000000000:role/billing"
-    rest("POST", "/2015-03-31/functions", {"FunctionName": "billing", "Role": role, "Code": {}, "Timeout": 9}).run()
-    mapping = {
-        "FunctionName": "billing",
-        "EventSourceArn": QUEUES + "orders",
-        "Enabled": False,
-        "BatchSize": 5,
-        "FunctionResponseTypes": ["ReportBatchItemFailures"],
-        "FilterCriteria": {"Filters": [{"Pattern": '{"body":{"kind":["order"]}}'}]},
-        "Tags": {"team": "shop"},
-    }
-    arn = rest("POST", "/2015-03-31/event-source-mappings", mapping).json()["EventSourceMappingArn"]
-    paths = ("2015-03-31/functions/billing", "2015-03-31/event-source-mappings", "2017-03-31/tags/" + quote(arn))
-    checks.reads += [rest("GET", "/" + path) for path in paths]
-
-
-def create_oci_queue(checks: Checks, name: str, **members: object) -> str:
-    create = oci("POST", "/queues", {"displayName": name, "compartmentId": "shop"} | members)
-    create.headers = JSON | {"opc-retry-token": name}
-    create.run()
-    checks.changes.append(create)
-    return "/queues/" + str(oci("GET", "/queues?displayName=" + name).json()["items"][0]["id"])
-
-
-def write_oci(checks: Checks) -> None:
-    settings = {"visibilityInSeconds": 600, "deadLetterQueueDeliveryCount": 2, "freeformTags": {"team": "shop"}}
-    fifo = {"isContentBasedDedupEnabled": "TRUE", "deduplicationWindowSeconds": 3600}
-    standard = create_oci_queue(checks, "jobs", capabilities=[{"type": "CONSUMER_GROUPS"}], **settings)
-    ordered = create_oci_queue(checks, "ordered", queueType="FIFO", fifoConfig=fifo, **settings)  # not in format 1
-    checks.changes.pop()  # in format 1, the same request meant a standard queue
-    details = {"displayName": "review", "queueId": standard.split("/")[-1], "filter": ':kind = "order"'}
-    oci("POST", "/consumerGroups", details).run()
-    group = oci("GET", "/consumerGroups?displayName=review").json()["items"][0]["id"]
-    for queue in (standard, ordered):
-
-        def put(content: str, channel: str, queue: str = queue) -> Call:
-            metadata = {"channelId": channel, "customProperties": {"kind": "order"}}
-            return oci("POST", queue + "/messages", {"messages": [{"content": content, "metadata": metadata}]})
-
-        def get(channel: str, queue: str = queue, more: str = "") -> Call:
-            return oci("GET", f"{queue}/messages?timeoutInSeconds=0&limit=20&channelFilter={channel}{more}")
-
-        def held(channel: str, queue: str = queue) -> str:
-            return f"{queue}/messages/" + quote(get(channel).json()["messages"][0]["receipt"], safe="")
-
-        channels = ("dead", "deleted", "released", "timed-out")
-        for channel in channels:
-            put(channel, channel).run()
-        for _ in range(2):
-            oci("PUT", held("dead"), {"visibilityInSeconds": 0}).run()
-        get("dead").run()
-        checks.changes += [oci("DELETE", held("deleted")), oci("PUT", held("released"), {"visibilityInSeconds": 0})]
-        held("timed-out")
-        for content in ("first", "second"):
-            put(content, "timed-out").run()
-        checks.reads += [oci("GET", queue + part) for part in ("", "/stats", "/channels")]
-        checks.changes += [get("released"), get("dead", queue + "-dlq")]
-        if oci("GET", queue).json().get("queueType") == "FIFO":
-            checks.changes.append(put("first", "timed-out"))
-        if queue == standard:
-            checks.changes.append(get("timed-out", more="&consumerGroupId=" + group))
-        checks.later += [get(channel) for channel in channels]
-    tagged = create_oci_queue(checks, "tagged")
-    tags = {f"tag{number}": "x" * 250 for number in range(10)}
-    oci("PUT", tagged, {"freeformTags": tags, "definedTags": {"a": tags, "b": tags}}).send()  # only format 1 accepts
-    deleted = create_oci_queue(checks, "deleted", freeformTags={"note": 'a "zero" \0 é'})
-    checks.changes.pop()
-    oci("DELETE", deleted).run()
-    paths = (tagged, deleted, "/queues", "/consumerGroups/" + group, "/workRequests?compartmentId=shop")
-    checks.reads += [oci("GET", path) for path in paths]
-    checks.changes.append(oci("GET", "/queues"))
-
-
-def write_mns(checks: Checks) -> None:
-    for kind in ("normal", "fifo"):
-        name, dead = "mails-" + kind, "failed-" + kind
-        policy = json.dumps({"Enabled": True, "DeadLetterTargetQueue": dead, "MaxReceiveCount": 2})
-        tags = {"Tag.1.Key": "team", "Tag.1.Value": "shop"}
-        mns_open("CreateQueue", QueueName=dead, QueueType=kind).run()
-        mns_open("CreateQueue", QueueName=name, QueueType=kind, VisibilityTimeout="600", DlqPolicy=policy, **tags).run()
-        path = f"/queues/{name}/messages"
-
-        def send(body: str, path: str = path, fifo: bool = kind == "fifo", **elements: object) -> None:
-            order = {"MessageGroupId": body} if fifo else elements
-            mns("POST", path, "Message", MessageBody=body, **order).run()
-
-        def held(path: str = path) -> str:
-            return f"{path}?ReceiptHandle=" + quote(mns("GET", path).element("ReceiptHandle"), safe="")
-
-        send("dead")
-        for _ in range(2):
-            mns("PUT", held() + "&VisibilityTimeout=1").run()
-            advance("2s").run()
-        send("deleted")
-        checks.changes.append(mns("DELETE", held()))
-        send("extended")
-        checks.changes.append(mns("PUT", held() + "&VisibilityTimeout=700"))
-        send("low", Priority=16)
-        send("high", Priority=1)
-        send("delayed", DelaySeconds=300)
-        checks.reads += [mns("GET", "/queues/" + name), mns_open("GetQueueAttributes", QueueName=name)]
-        checks.changes += [mns("GET", path), mns("GET", f"/queues/{dead}/messages")]
-        checks.later.append(mns("GET", path + "?numOfMessages=16"))
-
-
-def write_mns_topic(checks: Checks) -> None:
-    mns("PUT", "/topics/news", "Topic", MaximumMessageSize=32768).run()
-    web = {"Endpoint": f"http://{ENDPOINT}/mns", "FilterTag": "urgent", "NotifyContentFormat": "SIMPLIFIED"}
-    mns("PUT", "/topics/news/subscriptions/web", "Subscription", **web).run()
-    mns("POST", "/topics/news/messages", "Message", MessageBody="pending MNS push", MessageTag="urgent").run()
-    mns("PUT", "/?accountmeta=true", "Account", LoggingBucket="logs").run()
-    checks.reads += [
-        mns("GET", path) for path in ("/topics/news", "/topics/news/subscriptions/web", "/?accountmeta=true")
-    ]
-
-
-def write_template(checks: Checks) -> None:
-    template = {"Resources": {"Invoices": {"Type": "AWS::SQS::Queue", "Properties": {"DelaySeconds": 7}}}}
-    rest("PUT", "/_polyqueue/accounts/111122223333", {"queues": json.dumps(template)}).run()
-    checks.reads.append(rest("GET", "/_polyqueue/accounts/111122223333"))
+from upgrade_fixture import apis, files, incidents
+from upgrade_fixture.calls import ENDPOINT, SERVER, Call, Checks, advance, console, rest, wait_for
+
+FIXTURES = Path(__file__).resolve().parent.parent / "src/test/resources/formats"
+
+# Tasks and replay records age by the real clock, which cannot be frozen. clock_lead has the time of the shutdown.
+JUST_STOPPED = """\
+-- Not from pg_dump: makes what ages in real time as old as it was when the server stopped.
+WITH downtime AS (SELECT (extract(epoch FROM now()) * 1000)::bigint - since AS millis FROM public.clock_lead),
+replays AS (UPDATE public.replay_record SET recorded_at = recorded_at + millis FROM downtime)
+UPDATE public.bulk_task
+SET created_at = created_at + millis * interval '1 ms', progressed_at = progressed_at + millis * interval '1 ms'
+FROM downtime;"""
 
 
 @contextmanager
-def running(jar: str, database: str) -> Iterator[None]:
+def running(jar: str, database: str, queue_files: list[Path]) -> Iterator[None]:
     def ready() -> bool:
         with suppress(OSError):
             return rest("GET", "/actuator/health/readiness").send()[0] == 200
         return False
 
-    settings = {"POLYQUEUE_DATABASE_URL": database, "POLYQUEUE_PORT": SERVER.split(":")[1]}
-    with subprocess.Popen(
-        ["java", "-jar", jar], env=os.environ | settings | {"POLYQUEUE_TEST_TOOLS": "true"}
-    ) as server:
+    settings = {
+        "POLYQUEUE_DATABASE_URL": database,
+        "POLYQUEUE_PORT": SERVER.split(":")[1],
+        "POLYQUEUE_QUEUES": ",".join(map(str, queue_files)),
+        "POLYQUEUE_TEST_TOOLS": "true",
+    }
+    with subprocess.Popen(["java", "-jar", jar], env=os.environ | settings) as server:
         try:
             wait_for(ready)
             yield
@@ -395,32 +53,68 @@ def running(jar: str, database: str) -> Iterator[None]:
             server.terminate()
 
 
+def write_everything(name: str) -> Checks:
+    checks = Checks()
+    console("POST", "/clock/freeze").run()
+    for write in (
+        apis.write_mns,  # first, because it advances the clock
+        apis.write_sqs,
+        apis.write_sns,
+        apis.write_lambda,
+        apis.write_oci,
+        apis.write_mns_topic,
+        apis.write_template,
+        apis.write_tasks,
+        incidents.write_archives,
+        incidents.write_replays,
+        incidents.write_pauses,
+        incidents.write_group_pause,
+        incidents.write_selections,
+        incidents.write_bulk_tasks,
+    ):
+        write(checks)
+    files.write_records(checks, name)
+    wait_for(lambda: sum("pending" in push for push in apis.Endpoint.pushes) >= 2)
+    return checks
+
+
+def record(calls: list[Call]) -> Iterator[str]:
+    answer = ""
+    for call in calls:
+        sent = replace(call, path=call.path.replace("{id}", json.loads(answer)["id"])) if "{id}" in call.path else call
+        if sent.until:
+            sent.run()
+        status, answer = sent.send()
+        line = vars(call) | {"status": status, "answer": answer}
+        del line["only"]
+        if call.only:
+            if status >= 300:
+                sys.exit(f"{sent}: {status} {answer}")
+            members = json.loads(answer)
+            line["answer"] = json.dumps({key: members[key] for key in call.only if key in members}, ensure_ascii=False)
+        yield json.dumps(line, ensure_ascii=False)
+
+
 def portable(text: str) -> str:
-    return text.replace(SERVER, "server.invalid").replace(ENDPOINT, "endpoint.invalid")
-
-
-def record(call: Call) -> str:
-    if call.until:
-        call.run()
-    status, answer = call.send()
-    return portable(json.dumps(vars(call) | {"status": status, "answer": answer}, ensure_ascii=False))
+    places = {SERVER: "server.invalid", ENDPOINT: "endpoint.invalid", f"{FIXTURES}{os.sep}": "/formats.invalid/"}
+    for place, placeholder in places.items():
+        text = text.replace(place, placeholder)
+    return text
 
 
 def main(jar: str, name: str, database: str) -> None:
-    endpoint = ThreadingHTTPServer(("127.0.0.1", int(ENDPOINT.split(":")[1])), Endpoint)
+    endpoint = ThreadingHTTPServer(("127.0.0.1", int(ENDPOINT.split(":")[1])), apis.Endpoint)
     threading.Thread(target=endpoint.serve_forever, daemon=True).start()
-    checks = Checks()
-    with running(jar, database):
-        rest("POST", "/_polyqueue/clock/freeze").run()
-        for write in (write_mns, write_sqs, write_sns, write_lambda, write_oci, write_mns_topic, write_template):
-            write(checks)
-        write_tasks(checks)
-        wait_for(lambda: sum("pending" in push for push in Endpoint.pushes) >= 2)
+    queue_files = {FIXTURES / file: text for file, text in files.server_files(name).items()}
+    for path, text in queue_files.items():
+        path.write_text(text, encoding="utf-8")
+    with running(jar, database, list(queue_files)):
+        checks = write_everything(name)
     dump = subprocess.check_output(["pg_dump", "--no-owner", "--rows-per-insert=200", database], encoding="utf-8")
     statements = [line for line in dump.splitlines() if not re.match(r"--|\\(un)?restrict |$", line)]
-    with running(jar, database):
-        answers = [record(call) for call in (*checks.reads, *checks.changes, advance("15m"), *checks.later)]
-    for suffix, lines in ((".sql", statements), (".jsonl", answers)):
+    with running(jar, database, list(queue_files)):
+        answers = list(record([*checks.reads, *checks.changes, advance("15m"), *checks.later]))
+    for suffix, lines in ((".sql", [*statements, JUST_STOPPED]), (".jsonl", answers)):
         (FIXTURES / (name + suffix)).write_text(portable("\n".join(lines)) + "\n", encoding="utf-8")
 
 

@@ -18,9 +18,11 @@ class CitusStoredFormatsIT {
     void distributedTablesAreMigrated(StoredFormat format) throws IOException {
         CitusCluster citus = CitusCluster.get();
         TestDatabase database = citus.newPlainDatabase();
-        // As the releases had it, without the tables that came later
+        // As the release had it, without the tables that came later
         String distribute = Files.readString(Path.of("db/migration/R__distribute.sql"))
-                .replaceFirst(", 'dead_letter_address'[^]]*", "");
+                .replaceFirst(
+                        "(ARRAY\\[[^]]*])::regclass\\[]",
+                        "array_remove(ARRAY(SELECT to_regclass(listed) FROM unnest($1) AS listed), NULL)");
 
         StoredFormatsIT.assertOpensWhole(format, database, () -> {
             citus.install(database, citus.workers());

@@ -3,8 +3,11 @@ package dev.polyqueue.platform.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -31,6 +34,9 @@ class StoredFormatsIT {
 
     private static final Pattern XML_VALUE = Pattern.compile("<(\\w+)>([^<]*)</");
 
+    /** In a path, the ID of the task or plan that the previous call has made. */
+    private static final String PREVIOUS_ID = "{id}";
+
     private record Call(
             String method,
             String path,
@@ -42,7 +48,7 @@ class StoredFormatsIT {
             String answer) {}
 
     @ParameterizedTest
-    @MethodSource("dev.polyqueue.platform.database.StoredFormat#all")
+    @MethodSource("dev.polyqueue.platform.database.StoredFormat#oldestAndNewest")
     void everythingIsReadBackAndTheSchemaIsThatOfANewDatabase(StoredFormat format) {
         TestDatabase database = TestPostgres.newDatabase();
 
@@ -53,16 +59,29 @@ class StoredFormatsIT {
                         StoredFormat.schemaOf(TestServer.shared().database()));
     }
 
+    @Slow
+    @ParameterizedTest
+    @MethodSource("dev.polyqueue.platform.database.StoredFormat#between")
+    void theFormatsBetweenTheOldestAndTheNewestOpenToo(StoredFormat format) {
+        everythingIsReadBackAndTheSchemaIsThatOfANewDatabase(format);
+    }
+
     static void assertOpensWhole(StoredFormat format, TestDatabase database, Runnable beforeUpgrade) {
         try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
             int endpointPort = URI.create(endpoint.baseUrl()).getPort();
             format.loadInto(database, endpointPort);
             beforeUpgrade.run();
 
-            try (TestServer server = TestServer.on(database)) {
+            try (TestServer server = TestServer.on(database, format.settings())) {
+                // These jobs delete by the real clock, and would otherwise run only during a slow test
+                server.bean(BulkTaskService.class).clean();
+                server.bean(MessageMaintenanceService.class).removeOldDeadLetterAddresses();
+
                 SoftAssertions softly = new SoftAssertions();
-                format.calls(server.url(), endpointPort)
-                        .forEach(line -> repeat(JsonMapper.shared().readValue(line, Call.class), server, softly));
+                String answer = "";
+                for (String line : format.calls(server.url(), endpointPort)) {
+                    answer = repeat(JsonMapper.shared().readValue(line, Call.class), answer, server, softly);
+                }
                 softly.assertAll();
 
                 await().untilAsserted(() ->
@@ -82,9 +101,18 @@ class StoredFormatsIT {
         }
     }
 
-    private static void repeat(Call call, TestServer server, SoftAssertions softly) {
+    /** Returns today's answer. */
+    private static String repeat(Call call, String previousAnswer, TestServer server, SoftAssertions softly) {
+        String path = call.path();
+        if (path.contains(PREVIOUS_ID)) {
+            JsonNode id = JsonMapper.shared().readTree(previousAnswer).path("id");
+            assertThat(id.isString())
+                    .as("an ID in %s, for %s", previousAnswer, call)
+                    .isTrue();
+            path = path.replace(PREVIOUS_ID, id.asString());
+        }
         HttpRequest.Builder request =
-                Http.request(server.url() + call.path()).method(call.method(), BodyPublishers.ofString(call.body()));
+                Http.request(server.url() + path).method(call.method(), BodyPublishers.ofString(call.body()));
         call.headers().forEach(request::header);
         HttpResponse<String> response = call.until().isEmpty()
                 ? Http.send(request)
@@ -98,6 +126,10 @@ class StoredFormatsIT {
                 .as("%s: %s", call, response.body())
                 .isEqualTo(call.status());
         softly.assertThat(values(response.body())).as("%s", call).containsAll(expected);
+        if (call.answer().equals("{}")) { // such as an SQS receive that must find nothing
+            softly.assertThat(response.body()).as("%s", call).isEqualTo("{}");
+        }
+        return response.body();
     }
 
     /** Lists a response's values with their places, so that later versions may add some. */
