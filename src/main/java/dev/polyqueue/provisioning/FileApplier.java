@@ -230,7 +230,7 @@ final class FileApplier {
                                 + " is missing. Nothing that it declared before is removed")));
         changes.leftovers()
                 .forEach((id, file) -> steps.add(Step.leftByUnnamed(
-                        titleOf(id).orElseThrow(), file.origin().file(), "delete it")));
+                        titleOf(id).orElseThrow(), file.origin().file(), "delete it", file.isNamed())));
         return steps;
     }
 

@@ -43,6 +43,8 @@ public final class FileChanges {
     /** Stands for a value that an unfinished run or another file may have changed. It equals no digest. */
     private static final String UNKNOWN = "";
 
+    private static final int MAX_LEFT = 10_000;
+
     private final Occasion occasion;
     private final List<Declared> declared;
     private final Predicate<DeclarationId> exists;
@@ -158,13 +160,13 @@ public final class FileChanges {
                         .forEach(id -> leftovers.putIfAbsent(id, match.file())));
     }
 
-    /** Whether a subscription or trigger stays because the file that has dropped it lacks a name. */
+    /** Whether a subscription or trigger stays because the file that dropped it had no name. */
     private boolean isSpared(Match match, DeclarationId id) {
         return id.isRemovable() && !isDeclared(id) && !mayRemove(match, id) && exists.test(id);
     }
 
     private boolean mayRemove(Match match, DeclarationId id) {
-        return match.isNamed() || (id.isTrigger() && isDeclared(id.function()));
+        return match.isNamed() ? !match.previous().isLeft(id) : id.isTrigger() && isDeclared(id.function());
     }
 
     /** A doubtful record's file counts as an earlier version once a named file replaces its trigger or value. */
@@ -283,9 +285,10 @@ public final class FileChanges {
         Set<String> removed = droppedKeys(id);
         removed.removeAll(keptKeys(id).keySet());
         boolean hasReturned = returned.stream().anyMatch(file -> file.declares(id));
-        Basis basis = known.isEmpty() ? Basis.NOTHING : isFirst ? Basis.OTHER_FILE : Basis.OWN_FILE;
+        boolean isOwn = previous().anyMatch(record -> record.declares(id) && !record.isLeft(id));
+        Basis basis = known.isEmpty() ? Basis.NOTHING : isOwn ? Basis.OWN_FILE : Basis.OTHER_FILE;
         boolean isUnnamed = sourceOf.apply(declared.location().file()).name() == null;
-        boolean isUndecided = isUnnamed || isFirst || hasReturned;
+        boolean isUndecided = isUnnamed || !isOwn || hasReturned;
         return new Edits(
                 changed,
                 removed,
@@ -398,25 +401,32 @@ public final class FileChanges {
                         || !match.file().declarations().isEmpty()
                         || !match.previous().version().isEmpty()
                         || match.previous().ids().findAny().isPresent())
-                .map(match -> record(
-                        match,
-                        match.previous()
-                                .finished(
-                                        match.file(),
-                                        id -> leftOf(match, id),
-                                        retiring.contains(match.previous().id()))))
+                .flatMap(this::recordsAfter)
                 .toList();
     }
 
-    /** What a file without a name leaves of an object stays in its record, so that every start reports it. */
-    private Optional<Map<String, String>> leftOf(Match match, DeclarationId id) {
-        if (match.isNamed()) {
-            return Optional.empty();
+    /** What was left may be another application's, so a file that has just been named puts it in a separate record. */
+    private Stream<FileRecord> recordsAfter(Match match) {
+        FileRecord previous = match.previous();
+        Content content = previous.finished(
+                match.file(), match.isNamed() ? Map.of() : leftBy(match), retiring.contains(previous.id()));
+        FileRecord own = record(match, content);
+        Map<String, Map<String, String>> apart = match.isNamed() ? previous.leftObjects() : Map.of();
+        return apart.isEmpty() ? Stream.of(own) : Stream.of(own, FileRecord.of(own.path(), apart));
+    }
+
+    /** The objects and values that a file without a name leaves, for later starts to report. The latest are first. */
+    private Map<String, Map<String, String>> leftBy(Match match) {
+        Map<String, Map<String, String>> left = new LinkedHashMap<>();
+        for (DeclarationId id : match.previous().ids().toList()) {
+            Map<String, String> values = match.previous().allValuesOf(id);
+            values.keySet().retainAll(undeclaredKeys(id, Stream.of(values)));
+            boolean stays = id.isRemovable() && !isDeclared(id) ? isSpared(match, id) : !values.isEmpty();
+            if (stays && left.size() < MAX_LEFT) {
+                left.put(id.text(), values);
+            }
         }
-        Map<String, String> values = match.previous().allValuesOf(id);
-        values.keySet().retainAll(undeclaredKeys(id, Stream.of(values)));
-        boolean stays = id.isRemovable() && !isDeclared(id) ? isSpared(match, id) : !values.isEmpty();
-        return stays ? Optional.of(values) : Optional.empty();
+        return left;
     }
 
     /** A record keeps its name, and only a server moves it to another path. */

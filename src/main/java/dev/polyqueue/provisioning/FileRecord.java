@@ -3,15 +3,12 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.engine.applied.AppliedFile;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +24,6 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
 
     /** Servers that get their changes from {@code apply} can keep a file that is thousands of versions old. */
     private static final int MAX_VERSIONS = 10_000;
-
-    private static final int MAX_LEFT = 10_000;
 
     /**
      * The part that is stored as JSON.
@@ -60,13 +55,13 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         }
     }
 
-    /** The record of a file that has never been applied. */
-    static FileRecord empty(String path) {
+    /** A record without a name, to which no file has been applied. */
+    static FileRecord of(String path, Map<String, Map<String, String>> left) {
         return new FileRecord(
                 UUID.randomUUID(),
                 null,
                 path,
-                new Content(Map.of(), Set.of(), List.of(), null, Set.of(), Set.of(), Map.of(), null));
+                new Content(Map.of(), Set.of(), List.of(), null, Set.of(), Set.of(), left, null));
     }
 
     static FileRecord of(AppliedFile stored) {
@@ -98,6 +93,11 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
     /** Whether only an earlier file without a name declared an object. */
     boolean isLeft(DeclarationId object) {
         return content.left.containsKey(object.text()) && !content.declarations.containsKey(object.text());
+    }
+
+    /** The values of each object that {@link #isLeft}. */
+    Map<String, Map<String, String>> leftObjects() {
+        return ids().filter(this::isLeft).collect(Collectors.toMap(DeclarationId::text, this::valuesOf));
     }
 
     /** Like {@link #declares}, but also true of an announced object. */
@@ -193,12 +193,8 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         return new FileRecord(id, name, path, changed);
     }
 
-    /**
-     * @param left for each object, the values that the file has left in place; empty to forget the object
-     * @param retiresOthers whether no start may return to another of the known versions
-     */
-    Content finished(
-            LoadedFile file, Function<DeclarationId, Optional<Map<String, String>>> left, boolean retiresOthers) {
+    /** @param retiresOthers whether no start may return to another of the known versions */
+    Content finished(LoadedFile file, Map<String, Map<String, String>> left, boolean retiresOthers) {
         List<String> versions = hasHad(file.version())
                 ? content.versions
                 : Stream.concat(Stream.of(file.version()), content.versions.stream())
@@ -207,11 +203,7 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
         Set<String> retired = versions.stream()
                 .filter(version -> !version.equals(file.version()) && (retiresOthers || hasRetired(version)))
                 .collect(Collectors.toSet());
-        Map<String, Map<String, String>> kept = new LinkedHashMap<>(); // what was dropped last comes first
-        ids().flatMap(object -> left.apply(object).map(values -> Map.entry(object.text(), values)).stream())
-                .limit(MAX_LEFT)
-                .forEach(entry -> kept.put(entry.getKey(), entry.getValue()));
         return new Content(
-                file.declarations(), Set.of(), versions, file.version(), retired, content.unnamed, kept, file.source());
+                file.declarations(), Set.of(), versions, file.version(), retired, content.unnamed, left, file.source());
     }
 }

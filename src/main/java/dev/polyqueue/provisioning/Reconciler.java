@@ -236,7 +236,7 @@ public final class Reconciler {
                         .collect(Collectors.joining(", "));
         if (!keys.isEmpty()) {
             listener.accept(Step.leftByUnnamed(
-                    keys + " of " + declared.title(), declared.location().file(), "reset it"));
+                    keys + " of " + declared.title(), declared.location().file(), "reset it", false));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.polyqueue.provisioning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +53,7 @@ final class RecordFinder {
         List<Match> matches = new ArrayList<>();
         for (LoadedFile file : files) {
             FileRecord record = (file.isNamed() ? ofNamed(file) : ofUnnamed(file))
-                    .orElseGet(() -> FileRecord.empty(file.origin().path()));
+                    .orElseGet(() -> FileRecord.of(file.origin().path(), Map.of()));
             unclaimed.removeIf(other -> other.id().equals(record.id()));
             matches.add(new Match(file, record, whyOutdated(file, record).orElse(null)));
         }
@@ -71,15 +72,15 @@ final class RecordFinder {
     }
 
     /**
-     * A file that has just been named takes over an unnamed record if that leaves nothing to remove. An earlier version
-     * does not, because the later one may be another application's.
+     * A file that has just been named takes over an unnamed record if that gives it nothing to remove. An earlier
+     * version does not, because the later one may be another application's.
      */
     private boolean mayTakeOver(LoadedFile file, FileRecord record) {
         return record.name() == null
                 && (record.isAtVersion(file.version()) || !record.hasHad(file.version()))
                 && record.ids()
-                        .filter(id -> !declared.contains(id))
-                        .noneMatch(id -> id.isRemovable() ? exists.test(id) : !record.isLeft(id));
+                        .allMatch(id ->
+                                declared.contains(id) || record.isLeft(id) || (id.isRemovable() && !exists.test(id)));
     }
 
     /** A server may have a sent file under any path, so the only unnamed record of the same version stands for it. */

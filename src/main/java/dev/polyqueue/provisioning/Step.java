@@ -53,13 +53,16 @@ public record Step(
         return new Step(Action.LEAVE, object, null, List.of(), reason, null);
     }
 
-    /** @param remedy what the user can do to it */
-    static Step leftByUnnamed(String object, String file, String remedy) {
-        return leave(
+    /**
+     * @param remedy what the user can do to it
+     * @param isNamed whether the file has a name by now
+     */
+    static Step leftByUnnamed(String object, String file, String remedy, boolean isNamed) {
+        Step step = leave(
                 object,
                 "Left " + object + ", which a file without a name declared at the path of " + file + ". If no other"
-                        + " application needs it, " + remedy + " by hand. For later edits to do that, "
-                        + Edits.ADD_A_NAME);
+                        + " application needs it, " + remedy + " by hand");
+        return isNamed ? step : step.noting("For later edits to do that, " + Edits.ADD_A_NAME);
     }
 
     /** Adds a sentence to the {@link #explanation}. */

@@ -93,6 +93,78 @@ class UnnamedFilesIT extends RestartFixture {
     }
 
     @Test
+    void applyingThePublishersFileWithANameRemovesNoSubscription() {
+        start(SUBSCRIBER);
+        start(PUBLISHER);
+        String before = state();
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(apply(NAMED + PUBLISHER)).contains("= leave", "No changes");
+            assertThat(state()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aNameLetsEditsRemoveAndResetBesideALeftover() {
+        String file = "sqs: {queues: [{name: q%s}]}\nsns: {topics: [{name: t, subscriptions: [%s]}]}";
+        String current = file.formatted(", DelaySeconds: 5", "{queue: q}");
+        start(file.formatted(", DelaySeconds: 5", "{queue: old}, {queue: q}"));
+        start(current);
+        start(NAMED + current);
+
+        assertThat(start(NAMED + file.formatted("", ""))).contains("1 changed", "1 removed");
+
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .contains("Left SNS subscription", ":old")
+                .doesNotContain(ADD_A_NAME);
+        assertThat(start(current)).contains("is outdated");
+        assertThat(state()).contains("queue: old").doesNotContain("queue: q", "DelaySeconds");
+    }
+
+    @Test
+    void aNamedFileThatSharedALeftSubscriptionDoesNotRemoveIt() {
+        String file = "sns: {topics: [{name: t, subscriptions: [%s]}]}";
+        start(file.formatted("{queue: own}, {queue: shared}"));
+        start(file.formatted(""));
+        start(NAMED + file.formatted("{queue: shared}"));
+
+        start(NAMED + file.formatted(""));
+
+        assertThat(state()).contains("queue: own", "queue: shared");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NAMED, ""})
+    void aLeftoverTriggerStillStopsItsCompetitorOnceTheFileHasAName(String name) {
+        String old = FUNCTIONS.formatted("{name: old, triggers: [{queue: a}]}");
+        start(old);
+        start(PUBLISHER);
+        start(NAMED + PUBLISHER);
+
+        assertThatThrownBy(() -> start(name + old.replace("old", "new")))
+                .hasMessageContaining("compete with the trigger from a to old");
+    }
+
+    @Test
+    void aNamedFileGivesUpNothingThatAnotherApplicationLeftAtItsPath() {
+        String file = """
+                sqs: {queues: [{name: q, MessageRetentionPeriod: %d}, {name: %2$s}]}
+                mns: {topics: [{name: t, subscriptions: [{name: s, Endpoint: 'mail:%2$s'}]}]}
+                """;
+        start(file.formatted(7200, "x"));
+        sqs.sendMessage(message -> message.queueUrl(url()).messageBody("backlog"));
+        start("mns: {topics: [{name: t}]}");
+
+        start(NAMED + file.formatted(60, "y"));
+        assertThat(state()).contains("MessageRetentionPeriod: 7200", "mail:x");
+
+        start(NAMED + file.formatted(90, "z"));
+        assertThat(state()).contains("MessageRetentionPeriod: 90", "mail:z");
+    }
+
+    @Test
     void addedValuesAreSetAndRemovedOnesAreLeftAndReportedInEveryApi() {
         String full = FileEditsIT.FULL.replace("        - queue: jobs\n", "");
         start(full);
