@@ -19,7 +19,7 @@ services:
       POLYQUEUE_AWS_ONE_REGION:
       # The image is lenient for those who come from other emulators. The jar is not
       POLYQUEUE_AWS_LENIENT: "false"
-      POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
+      POLYQUEUE_QUEUES: optional:${QUEUES_NAME:+${QUEUES_NAME}=}/mnt/${POLYQUEUE_QUEUES:-none}
     secrets:
       - source: queues
         target: /mnt/${POLYQUEUE_QUEUES:-unused}

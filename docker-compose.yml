@@ -1,5 +1,6 @@
 # Polyqueue with PostgreSQL in a separate container: docker compose up --build
 # To load a queue file: POLYQUEUE_QUEUES=./queues.yaml docker compose up --build
+# To load and name a template: QUEUES_NAME=shop POLYQUEUE_QUEUES=./template.yaml docker compose up --build
 # Add compose.keys.yml before you expose the port. For a single container, see compose.embedded.yml.
 services:
   postgres:
@@ -31,7 +32,7 @@ services:
       POLYQUEUE_TEST_TOOLS: "true"
       # The image is lenient for those who come from other emulators. The jar is not
       POLYQUEUE_AWS_LENIENT: "false"
-      POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
+      POLYQUEUE_QUEUES: optional:${QUEUES_NAME:+${QUEUES_NAME}=}/mnt/${POLYQUEUE_QUEUES:-none}
       # The values for a template's parameters, passed through from your shell if they are set
       POLYQUEUE_AWS_TEMPLATE_PARAMETERS:
       # The default region, and whether all clients use it. Don't give them empty defaults, or the server won't start

@@ -27,6 +27,13 @@ class ComposeVariablesTest {
                 .contains("POLYQUEUE_AWS_REGION", "POLYQUEUE_AWS_ONE_REGION");
     }
 
+    /** A template cannot hold its name, and Compose would take {@code shop=template.yaml} for the file to mount. */
+    @ParameterizedTest
+    @ValueSource(strings = {"docker-compose.yml", "compose.embedded.yml", "compose.citus.yml"})
+    void aTemplateCanBeNamed(Path file) {
+        assertThat(file).content().contains("POLYQUEUE_QUEUES: optional:${QUEUES_NAME:+${QUEUES_NAME}=}/mnt/");
+    }
+
     @Test
     void withKeysTheDatabaseNeedsAPasswordOfItsOwn() throws IOException {
         JsonNode services = JsonMapper.shared()
