@@ -40,9 +40,9 @@ public record Edits(
 
     enum Basis {
         NOTHING,
-        OTHER_FILE,
         OWN_FILE,
-        OBJECT
+        /** Another file, or the object itself. */
+        OTHER
     }
 
     public Edits {
@@ -50,14 +50,14 @@ public record Edits(
         removed = Collections.unmodifiableSet(new TreeSet<>(removed));
     }
 
-    /** Selects all declared values and nothing else, to compare an object with its declaration. */
-    public static Edits all(Declared declared) {
-        return new Edits(declared.values().keySet(), Set.of(), Basis.OBJECT, false, _ -> false, (_, _) -> false);
+    /** Edits that spare nothing. */
+    static Edits of(Set<String> changed, Set<String> removed, Basis basis) {
+        return new Edits(changed, removed, basis, false, _ -> false, (_, _) -> false);
     }
 
-    /** Selects only the defaults of some keys, to compare an object with them. */
-    static Edits resetting(Set<String> keys) {
-        return new Edits(Set.of(), keys, Basis.OBJECT, false, _ -> false, (_, _) -> false);
+    /** Selects all declared values and nothing else, to compare an object with its declaration. */
+    public static Edits all(Declared declared) {
+        return of(declared.values().keySet(), Set.of(), Basis.OTHER);
     }
 
     /** The key of a tag, for an API in which declared tags are added to the others. */

@@ -40,7 +40,7 @@ public final class FileChanges {
             _ -> false,
             (_, _) -> false);
 
-    /** Stands for a value that an unfinished run or another file may have changed. It equals no digest. */
+    /** Stands for a value that an unfinished run may have changed. It equals no digest. */
     private static final String UNKNOWN = "";
 
     private static final int MAX_LEFT = 10_000;
@@ -118,7 +118,8 @@ public final class FileChanges {
 
     private boolean isRollout(Match match) {
         FileRecord record = match.previous();
-        return !record.isAtVersion(match.file().version()) && occasion.runs(record);
+        return !record.isAtVersion(match.file().version())
+                && occasion.runsAny(record, record.content().versions());
     }
 
     /** A doubtful record counts as another file's only while a subscription or trigger exists that it alone has. */
@@ -155,8 +156,7 @@ public final class FileChanges {
         settled()
                 .forEach(match -> match.previous()
                         .ids()
-                        .filter(id -> isSpared(match, id))
-                        .filter(id -> others.stream().noneMatch(other -> other.name() != null && other.has(id)))
+                        .filter(id -> isSpared(match, id) && namedOthers().noneMatch(other -> other.has(id)))
                         .forEach(id -> leftovers.putIfAbsent(id, match.file())));
     }
 
@@ -191,6 +191,10 @@ public final class FileChanges {
                 .filter(each -> each.id().root().equals(old.root())
                         || each.id().function().equals(old.function()))
                 .filter(each -> !exists.test(each.id()));
+    }
+
+    private Stream<FileRecord> namedOthers() {
+        return others.stream().filter(record -> record.name() != null);
     }
 
     /** The other records that protect what they declare. */
@@ -267,7 +271,7 @@ public final class FileChanges {
     /** What has changed in a declaration, even if it has moved from one file to another. */
     public Edits editsOf(Declared declared) {
         if (!isRecorded()) {
-            return new Edits(declared.values().keySet(), Set.of(), Basis.NOTHING, false, _ -> false, (_, _) -> false);
+            return Edits.of(declared.values().keySet(), Set.of(), Basis.NOTHING);
         }
         DeclarationId id = declared.id();
         boolean isFirst = isFirst(id);
@@ -286,7 +290,7 @@ public final class FileChanges {
         removed.removeAll(keptKeys(id).keySet());
         boolean hasReturned = returned.stream().anyMatch(file -> file.declares(id));
         boolean isOwn = previous().anyMatch(record -> record.declares(id) && !record.isLeft(id));
-        Basis basis = known.isEmpty() ? Basis.NOTHING : isOwn ? Basis.OWN_FILE : Basis.OTHER_FILE;
+        Basis basis = known.isEmpty() ? Basis.NOTHING : isOwn ? Basis.OWN_FILE : Basis.OTHER;
         boolean isUnnamed = sourceOf.apply(declared.location().file()).name() == null;
         boolean isUndecided = isUnnamed || !isOwn || hasReturned;
         return new Edits(
@@ -317,8 +321,7 @@ public final class FileChanges {
                 settled()
                         .filter(match -> !match.isNamed())
                         .map(match -> match.previous().allValuesOf(id)));
-        keys.removeIf(key -> others.stream()
-                .anyMatch(other -> other.name() != null && other.valuesOf(id).containsKey(key)));
+        keys.removeIf(key -> namedOthers().anyMatch(other -> other.valuesOf(id).containsKey(key)));
         return keys;
     }
 
@@ -367,7 +370,7 @@ public final class FileChanges {
     }
 
     private static boolean differs(Match match) {
-        return !match.previous().hasSameDeclarations(match.file());
+        return !match.previous().content().declarations().equals(match.file().declarations());
     }
 
     private FileRecord recordBefore(Match match) {

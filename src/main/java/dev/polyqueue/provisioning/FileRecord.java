@@ -31,7 +31,7 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
      * @param declarations for each object's ID, the digest of each key's value
      * @param announced the IDs of further objects, which an unfinished run may have created
      * @param versions the digests of the file's versions, with the one that was first seen last at the front
-     * @param current the version that was last applied; if it is null, the first of the versions
+     * @param current the version that was last applied; empty if no run has finished applying the file
      * @param retired the versions that {@code apply} or a rollout has replaced for good
      * @param unnamed the versions from before the file had a name
      * @param left like the declarations, for what earlier files without a name had and the last one lacks
@@ -41,7 +41,7 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
             Map<String, Map<String, String>> declarations,
             Set<String> announced,
             List<String> versions,
-            @Nullable String current,
+            String current,
             Set<String> retired,
             Set<String> unnamed,
             Map<String, Map<String, String>> left,
@@ -49,6 +49,7 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
 
         Content {
             // Earlier releases did not store these
+            current = Objects.requireNonNullElse(current, versions.isEmpty() ? "" : versions.getFirst());
             retired = Objects.requireNonNullElse(retired, Set.of());
             unnamed = Objects.requireNonNullElse(unnamed, Set.of());
             left = Objects.requireNonNullElse(left, Map.of());
@@ -61,7 +62,7 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
                 UUID.randomUUID(),
                 null,
                 path,
-                new Content(Map.of(), Set.of(), List.of(), null, Set.of(), Set.of(), left, null));
+                new Content(Map.of(), Set.of(), List.of(), "", Set.of(), Set.of(), left, null));
     }
 
     static FileRecord of(AppliedFile stored) {
@@ -119,9 +120,7 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
 
     /** Empty if no run has finished applying the file. */
     String version() {
-        return content.current != null || content.versions.isEmpty()
-                ? Objects.toString(content.current, "")
-                : content.versions.getFirst();
+        return content.current;
     }
 
     boolean isAtVersion(String version) {
@@ -134,10 +133,6 @@ record FileRecord(UUID id, @Nullable String name, String path, Content content) 
 
     boolean hasRetired(String version) {
         return content.retired.contains(version);
-    }
-
-    boolean hasSameDeclarations(LoadedFile file) {
-        return content.declarations.equals(file.declarations());
     }
 
     /** The versions that were first seen after one that it {@link #hasHad}. */

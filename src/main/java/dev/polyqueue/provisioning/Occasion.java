@@ -13,11 +13,6 @@ record Occasion(boolean isStart, BiPredicate<FileRecord, String> isRunning) {
 
     static final Occasion COMMAND = new Occasion(false, (_, _) -> false);
 
-    /** Whether any version of a record is in use on another server. */
-    boolean runs(FileRecord record) {
-        return runsAny(record, record.content().versions());
-    }
-
     /** Whether one of these versions of a record is in use on another server. */
     boolean runsAny(FileRecord record, List<String> versions) {
         return versions.stream().anyMatch(version -> isRunning.test(record, version));

@@ -231,7 +231,7 @@ public final class Reconciler {
         Set<String> left = changes.leftKeys(declared.id());
         String keys = left.isEmpty()
                 ? ""
-                : remaining.apply(Edits.resetting(left)).stream()
+                : remaining.apply(Edits.of(Set.of(), left, Edits.Basis.OTHER)).stream()
                         .map(Difference::key)
                         .collect(Collectors.joining(", "));
         if (!keys.isEmpty()) {
