@@ -53,6 +53,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -328,10 +330,13 @@ final class CloudSample {
     /** An application whose thread pool and credentials provider outlive each test. */
     abstract static class LastingPool {
 
+        private static final Executor POOL =
+                Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
+
         @SuppressWarnings("deprecation") // many applications call it
         static String accessKey() {
             var provider = software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider.create();
-            return CompletableFuture.supplyAsync(provider::resolveCredentials)
+            return CompletableFuture.supplyAsync(provider::resolveCredentials, POOL)
                     .join()
                     .accessKeyId();
         }
