@@ -1046,7 +1046,7 @@ paths:
 
         `state=archived` selects the archive instead, sorted by when the messages finished. There, `finishedAfter` and `finishedBefore` limit the search to a period, which also makes it quicker, and `outcome` is `deleted`, `expired` or `removed`.
 
-        If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
+        If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are listed by priority or channel, and then by when they become visible, with the retried ones at the end. No message that stays in the queue is missed, but one that a consumer handles meanwhile can then come again, in its later state. FIFO queues are listed by message group.
 
         After a quarter of a second, a long search returns whatever it has found so far, which can be nothing. As long as the response includes `next`, repeat the request with that value as `after`.
       operationId: listMessages
@@ -1532,7 +1532,7 @@ paths:
       tags:
       - Messages
       summary: Records which messages match now
-      description: "Takes the filters of `listMessages`, and changes no message, so viewers may use it. Once its status is `selected`, pass its `id` to `createTask` or `exportMessages`, as often as you like. A selection lasts a day, and each queue keeps its newest 20. It fails if the search takes more than 10 minutes, or if the disk is full."
+      description: "Takes the filters of `listMessages`, and changes no message, so viewers may use it. Once its status is `selected`, pass its `id` to `createTask` or `exportMessages`, as often as you like. A selection lasts a day, and each queue keeps each user's newest 20. It fails if the search takes more than 10 minutes, or if there is too little disk space."
       operationId: createSelection
       parameters:
       - name: queue
@@ -1962,7 +1962,7 @@ paths:
       tags:
       - Messages
       summary: Downloads messages as a file
-      description: "Selects messages the same way as `listMessages`, and includes their bodies. They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to 10,000. A message that is received during the export is still included exactly once. With `messages` or `selection`, those that were received since they were selected are skipped, as in other actions. If the database stops responding, the last line contains an `error` field."
+      description: "Selects messages the same way as `listMessages`, and includes their bodies. They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to 10,000. Each message that stays in the queue is included once, whatever consumers do meanwhile. With `messages` or `selection`, those that were received since they were selected are skipped, as in other actions. If the database stops responding, the last line contains an `error` field."
       operationId: exportMessages
       parameters:
       - name: queue

@@ -36,7 +36,7 @@ public final class AdminRoutes {
     static final RequestMatcher IMPORTS = pathPattern("/_polyqueue/queues/*/import");
 
     /** Every request that may change something. */
-    static final RequestMatcher CHANGES =
+    public static final RequestMatcher CHANGES =
             request -> !List.of("GET", "HEAD", "OPTIONS").contains(request.getMethod());
 
     /** A plan is posted, because it has a body, but only reads. */

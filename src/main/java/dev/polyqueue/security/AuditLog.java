@@ -18,6 +18,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Logs logins, changes and exports made outside the queue APIs, and the ends of tasks. No line contains a password or
- * a message, apart from the values that a task's filter names.
+ * any part of a message.
  */
 @Component
 public class AuditLog {
@@ -57,6 +59,27 @@ public class AuditLog {
     private static final List<String> PARAMETERS = List.of("api", "account", "region", "group");
 
     private static final Set<String> BODY_FIELDS = Set.of("name", "displayName", "action");
+
+    /** The conditions whose values are no part of a message. Any other's value is replaced by its digest. */
+    private static final Set<String> PLAIN_CONDITIONS = Set.of(
+            "state",
+            "order",
+            "field",
+            "source",
+            "cause",
+            "outcome",
+            "except",
+            "withoutSource",
+            "withoutAttribute",
+            "sentAfter",
+            "sentBefore",
+            "finishedAfter",
+            "finishedBefore");
+
+    private static final int DIGEST_DIGITS = 12;
+
+    /** A selection's conditions pass through twice. */
+    private static final Pattern EMPTY_OR_DIGEST = Pattern.compile("(sha256:[0-9a-f]{" + DIGEST_DIGITS + "})?");
 
     /** The request attribute with the fields that a controller has {@linkplain #note noted}. */
     private static final String NOTES = AuditLog.class.getName() + ".notes";
@@ -141,7 +164,7 @@ public class AuditLog {
      * @param parameters the consumer group and the conditions that select the messages
      */
     public static String origin(String caller, QueueKey queue, String name, Map<String, String> parameters) {
-        String filter = new TreeMap<>(parameters)
+        String filter = new TreeMap<>(withoutContent(parameters))
                 .entrySet().stream()
                         .filter(each -> !PARAMETERS.contains(each.getKey()))
                         .limit(MAX_FILTER_CONDITIONS)
@@ -157,6 +180,17 @@ public class AuditLog {
                         safe(queue.region()),
                         group == null ? "" : " group=" + safe(group),
                         filter.isEmpty() ? "all" : filter);
+    }
+
+    /** A search's parameters as they may be logged or stored. */
+    public static Map<String, String> withoutContent(Map<String, String> parameters) {
+        Map<String, String> safe = new HashMap<>(parameters);
+        safe.replaceAll((name, value) -> PARAMETERS.contains(name)
+                        || PLAIN_CONDITIONS.contains(name)
+                        || EMPTY_OR_DIGEST.matcher(value).matches()
+                ? value
+                : "sha256:" + DigestUtils.sha256Hex(value).substring(0, DIGEST_DIGITS));
+        return safe;
     }
 
     @EventListener

@@ -19,6 +19,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageScanService;
+import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -100,7 +101,7 @@ class BulkTasksIT {
                 .scan(
                         queue,
                         queue.primary(),
-                        EngineFixture.everything(),
+                        EngineFixture.everything(SearchOrder.OLDEST_FIRST),
                         Deadline.after(Duration.ofHours(1)),
                         (messages, _) -> {
                             if (found.isEmpty()) {
@@ -297,9 +298,9 @@ class BulkTasksIT {
         }
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null, "a test");
         List<MessagePosition> seen = engine.positions(queue, queue.primary());
-        tasks.select(task, seen.subList(0, 50), 0);
-        tasks.select(task, List.of(), 0);
-        tasks.select(task, seen.subList(50, 120), 0);
+        tasks.select(task, seen.subList(0, 50), 0, false);
+        tasks.select(task, List.of(), 0, false);
+        tasks.select(task, seen.subList(50, 120), 0, false);
         assertThat(tasks.start(task.id(), null)).as("before all are selected").isFalse();
         tasks.selected(task);
         receive(queue, 1);
@@ -317,7 +318,7 @@ class BulkTasksIT {
         Queue queue = engine.standard();
         engine.send(queue, "1", "2", "3", "4", "5");
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1, "a test");
-        tasks.select(task, engine.positions(queue, queue.primary()), 0);
+        tasks.select(task, engine.positions(queue, queue.primary()), 0, false);
         tasks.selected(task);
         tasks.start(task.id(), null);
         await().until(() -> tasks.find(task.id()).orElseThrow().result().done() > 0);

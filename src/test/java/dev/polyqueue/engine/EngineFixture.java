@@ -185,25 +185,14 @@ final class EngineFixture {
 
     /** Where a consumer group's messages are, the oldest first, as the console would find them. */
     List<MessagePosition> positions(Queue queue, ConsumerGroup group) {
-        return search.next(queue, group, everything(), null, 1_000).messages().stream()
+        return search.next(queue, group, everything(SearchOrder.FIRST_SENT_FIRST), null, 1_000).messages().stream()
                 .map(FoundMessage::position)
                 .toList();
     }
 
-    static SearchCriteria everything() {
+    static SearchCriteria everything(SearchOrder order) {
         return new SearchCriteria(
-                MessageState.ANY,
-                SearchOrder.OLDEST_FIRST,
-                "",
-                List.of(),
-                "",
-                "",
-                "",
-                "",
-                0,
-                Long.MAX_VALUE,
-                ArchiveCriteria.ANY,
-                0);
+                MessageState.ANY, order, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, ArchiveCriteria.ANY, 0);
     }
 
     CompletableFuture<List<Delivery>> receiving(Queue queue, int limit, long visibilityMillis, long waitMillis) {

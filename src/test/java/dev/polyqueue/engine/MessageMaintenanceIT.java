@@ -12,10 +12,13 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
@@ -166,6 +169,26 @@ class MessageMaintenanceIT {
         removeUntil(
                 maintenance::removeOldMoves,
                 () -> assertThat(rows("moved_delivery", queue)).isEqualTo(1));
+    }
+
+    @Test
+    void anOutdatedRecordStaysIfAMoveRenewsItMeanwhile() {
+        Queue queue = engine.standard();
+        engine.send(queue, "a");
+        engine.change(queue, engine.receive(queue, 1).getFirst().receipt(), 60_000, ReceiptRule.ANY);
+        String move = "UPDATE %s SET visible_at = %d WHERE queue_id = " + queue.id();
+        server.withoutJobs(() -> {
+            jdbc.update(move.formatted("moved_delivery", 1));
+            try (HeldLock mover = new HeldLock(server.database(), move.formatted("delivery", 2))) {
+                mover.execute(move.formatted("moved_delivery", 2));
+                CompletableFuture<Void> sweep = Background.run(() -> removeAll(maintenance::removeOldMoves));
+                mover.awaitWaiterOnAnyNode();
+                mover.commit();
+                Background.result("the sweep", sweep);
+            }
+        });
+
+        assertThat(rows("moved_delivery", queue)).isOne();
     }
 
     @Test

@@ -227,6 +227,15 @@ class PlansIT {
                     "MessageSearchRepository.NEWEST_FIRST",
                     List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) <")),
             Map.entry(
+                    "MessageSearchRepository.RECEIVED_ONCE",
+                    List.of("delivery_received", "consumer_group_id = receive_count = visible_at <=")),
+            Map.entry(
+                    "MessageSearchRepository.MOVED_OLDEST_FIRST",
+                    List.of("moved_delivery_pkey", "consumer_group_id = id >")),
+            Map.entry(
+                    "MessageSearchRepository.MOVED_NEWEST_FIRST",
+                    List.of("moved_delivery_pkey", "consumer_group_id = id <")),
+            Map.entry(
                     "MessageSearchRepository.FIFO",
                     List.of("fifo_delivery_pkey", "consumer_group_id = ROW(message_group, sequence) >")),
             Map.entry(

@@ -232,7 +232,7 @@ class SkipLockedIT {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b", "c");
         BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, 1, "a test");
-        bulkTasks.select(task, engine.positions(queue, queue.primary()), 0);
+        bulkTasks.select(task, engine.positions(queue, queue.primary()), 0, false);
         bulkTasks.selected(task);
         bulkTasks.start(task.id(), null);
 

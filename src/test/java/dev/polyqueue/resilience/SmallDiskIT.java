@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,7 +35,10 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.ListMessageMoveTasksResultEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.SqsException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The bundled PostgreSQL on a disk of 200 MB: it refuses sends before the disk is full, and never stops. */
 @Order(1)
@@ -45,6 +50,9 @@ class SmallDiskIT {
     private static final int CLIENTS = 4;
     private static final int MESSAGES_THAT_FILL_THE_DISK = 1_000;
     private static final long NEARLY_FULL_BYTES = 20 << 20;
+
+    /** The archives give way at 112 MB, and sends are refused at 100. */
+    private static final long LITTLE_SPARE_BYTES = 120 << 20;
 
     private static SmallDisk disk;
     private static ServerProcess server;
@@ -149,6 +157,77 @@ class SmallDiskIT {
         } finally {
             Http.send(Http.request(console).DELETE());
         }
+    }
+
+    @Test
+    void selectionsAreRefusedBeforeTheyCostAnArchive() throws IOException {
+        String queue = sqs.createQueue(create -> create.queueName("selected.fifo")
+                        .attributes(Map.of(
+                                QueueAttributeName.FIFO_QUEUE, "true",
+                                QueueAttributeName.CONTENT_BASED_DEDUPLICATION, "true")))
+                .queueUrl();
+        console("PATCH", "?", "{\"archive\":\"7d\"}");
+        disk.resize(400);
+        Path filler = disk.path().resolve("filler");
+        try (OutputStream out = Files.newOutputStream(filler)) {
+            await().atMost(PATIENCE)
+                    .until(() -> Clients.gauge(server.url(), "polyqueue_archive_limit_bytes") > 50 << 20);
+            for (int i = 0; i < 500; i++) {
+                List<SendMessageBatchRequestEntry> batch = Stream.generate(
+                                () -> UUID.randomUUID().toString())
+                        .limit(10)
+                        .map(id -> SendMessageBatchRequestEntry.builder()
+                                .id(id)
+                                .messageBody(id)
+                                .messageGroupId(DigestUtils.sha512Hex(id))
+                                .build())
+                        .toList();
+                sqs.sendMessageBatch(send -> send.queueUrl(queue).entries(batch));
+            }
+            Clients.receive(sqs, queue, 60).forEach(message -> delete(queue, message));
+            while (filler.toFile().getUsableSpace() > LITTLE_SPARE_BYTES) {
+                out.write(new byte[1 << 20]);
+            }
+
+            List<JsonNode> selections =
+                    Stream.generate(SmallDiskIT::select).limit(40).toList();
+
+            Clients.receive(sqs, queue, 60).forEach(message -> delete(queue, message));
+            assertThat(console("GET", "/messages?state=archived&", "").get("messages"))
+                    .as("finished before and after")
+                    .hasSize(20);
+            assertThat(selections.getFirst().get("status").stringValue()).isEqualTo("selected");
+            assertThat(selections.toString()).contains("There is not enough disk space");
+            assertThat(console("POST", "/tasks?", "{\"action\":\"delete\"}").has("id"))
+                    .isTrue();
+            await().atMost(PATIENCE).until(() -> Clients.messagesIn(sqs, queue) == 0);
+        } finally {
+            Files.delete(filler);
+            sqs.deleteQueue(delete -> delete.queueUrl(queue));
+            disk.resize(200);
+        }
+    }
+
+    private static JsonNode select() {
+        JsonNode created = console("POST", "/selections?", "");
+        return created.has("id")
+                ? await().until(
+                                () -> console(
+                                        "GET",
+                                        "/selections/" + created.get("id").stringValue() + "?",
+                                        ""),
+                                selection ->
+                                        !selection.get("status").stringValue().equals("selecting"))
+                : created;
+    }
+
+    private static JsonNode console(String method, String path, String body) {
+        return JsonMapper.shared()
+                .readTree(Http.send(Http.request(
+                                        server.url() + "/_polyqueue/queues/selected.fifo" + path + "account=default")
+                                .header("Content-Type", "application/json")
+                                .method(method, BodyPublishers.ofString(body)))
+                        .body());
     }
 
     /** The table's file cannot shrink while the last message is at its end. */

@@ -55,7 +55,10 @@ class BulkTaskEntity implements Task {
     private long skipped;
 
     private long withoutSource;
+
+    /** Who has asked for what, for the audit log. In a task that only selects, its owner. */
     private String origin;
+
     private String failure;
 
     @Convert(converter = JsonMapConverter.class)

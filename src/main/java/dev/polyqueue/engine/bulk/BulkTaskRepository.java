@@ -23,8 +23,10 @@ interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
             long queueId, BulkAction action, Limit limit);
 
     /** The newest first. */
-    @Query("select id from BulkTaskEntity where queueId = :queueId and action = :action order by createdAt desc, id")
-    List<String> findIds(long queueId, BulkAction action);
+    @Query("""
+            select id from BulkTaskEntity where queueId = :queueId and action = :action and origin = :origin
+            order by createdAt desc, id""")
+    List<String> findIds(long queueId, BulkAction action, String origin);
 
     @Query("select id from BulkTaskEntity where status = RUNNING order by createdAt, id")
     List<String> findRunningIds();
@@ -47,7 +49,8 @@ interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
     @Query("update BulkTaskEntity set status = FAILED where status = SELECTING and progressedAt < :before")
     void failInterrupted(Instant before);
 
+    /** Deletes the tasks that have ended, or have waited for their start, since the given time. */
     @Modifying
-    @Query("delete from BulkTaskEntity where createdAt < :before and status <> RUNNING")
-    int deleteUnlessRunning(Instant before);
+    @Query("delete from BulkTaskEntity where progressedAt < :before and status <> RUNNING")
+    int deleteIdle(Instant before);
 }

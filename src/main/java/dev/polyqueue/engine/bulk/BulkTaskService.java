@@ -5,13 +5,13 @@ import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.DiskSpace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +37,7 @@ public class BulkTaskService {
     private static final Duration KEPT = Duration.ofDays(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-    /** Nobody deletes a selection, so each queue keeps only this many. */
+    /** Nobody deletes a selection, so each queue keeps only this many for each user. */
     private static final int MAX_SELECTIONS = 20;
 
     /** About what a selection stores for each message, besides the name of its message group. */
@@ -50,7 +50,7 @@ public class BulkTaskService {
     private final TaskRunner runner;
     private final QueueCache queues;
     private final ClockRegistry clocks;
-    private final DiskSpace disk;
+    private final SelectionSpaceService space;
 
     BulkTaskService(
             BulkTaskRepository repository,
@@ -60,7 +60,7 @@ public class BulkTaskService {
             TaskRunner runner,
             QueueCache queues,
             ClockRegistry clocks,
-            DiskSpace disk) {
+            SelectionSpaceService space) {
         this.repository = repository;
         this.selected = selected;
         this.actionRunner = actionRunner;
@@ -68,7 +68,7 @@ public class BulkTaskService {
         this.runner = runner;
         this.queues = queues;
         this.clocks = clocks;
-        this.disk = disk;
+        this.space = space;
     }
 
     /** Changes a few messages at once. Skips the rest if their consumer group is purged or deleted meanwhile. */
@@ -124,18 +124,19 @@ public class BulkTaskService {
     }
 
     /**
-     * Creates a task that only selects, and deletes the queue's oldest one if there are too many.
+     * Creates a task that only selects, and deletes its owner's oldest one in the queue if there are too many.
      *
-     * @param filter describes the search. It is only stored
+     * @param owner identifies the user
+     * @param filter describes the search. It is only stored, so it must have no message content
      * @throws QueueNotFoundException if the queue was deleted meanwhile
      */
     @Transactional
-    public BulkTask createSelection(Queue queue, ConsumerGroup consumerGroup, Map<String, String> filter) {
-        disk.require(POSITION_BYTES);
-        repository.deleteAllByIdInBatch(repository.findIds(queue.id(), BulkAction.SELECT).stream()
+    public BulkTask createSelection(
+            Queue queue, ConsumerGroup consumerGroup, String owner, Map<String, String> filter) {
+        repository.deleteAllByIdInBatch(repository.findIds(queue.id(), BulkAction.SELECT, owner).stream()
                 .skip(MAX_SELECTIONS - 1)
                 .toList());
-        return save(queue, consumerGroup, BulkAction.SELECT, null, "", filter);
+        return save(queue, consumerGroup, BulkAction.SELECT, null, owner, filter);
     }
 
     private BulkTask save(
@@ -160,14 +161,17 @@ public class BulkTaskService {
      * Adds messages to a task; false if it was cancelled.
      *
      * @param skipped the number of further messages, which count as selected and as skipped
+     * @param forViewer whether its user may only read, and so gets less disk space
+     * @throws ScanAbortedException if there is no room for them
      */
     @Transactional
-    public boolean select(BulkTask task, List<MessagePosition> messages, int skipped) {
-        if (task.action() == BulkAction.SELECT) { // a delete must work on a full disk
-            disk.require(messages.stream()
+    public boolean select(BulkTask task, List<MessagePosition> messages, int skipped, boolean forViewer) {
+        if (!messages.isEmpty()) {
+            long bytes = messages.stream()
                     .mapToLong(message -> POSITION_BYTES
                             + SelectedMessageRepository.storedText(message).length())
-                    .sum());
+                    .sum();
+            space.require(task.action(), forViewer, bytes);
         }
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
             long before = entity.select(messages.size(), skipped, now());
@@ -274,13 +278,13 @@ public class BulkTaskService {
                 .toList();
     }
 
-    /** Deletes old tasks, and fails those whose selection was interrupted. Returns the number of deleted tasks. */
+    /** Fails the tasks whose selection was interrupted. Deletes those that ended a day ago, and returns how many. */
     @Scheduled(fixedDelay = 30_000, initialDelay = 30_000)
     @Transactional
     public int clean() {
         repository.failInterrupted(now().minus(MAX_PAUSE));
         selected.forgetEnded();
-        return repository.deleteUnlessRunning(now().minus(KEPT));
+        return repository.deleteIdle(now().minus(KEPT));
     }
 
     private Instant now() {

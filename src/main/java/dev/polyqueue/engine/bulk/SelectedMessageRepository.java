@@ -59,9 +59,10 @@ class SelectedMessageRepository {
                     attempts = CASE WHEN %s.visible_at > :now AND ${hasCurrentAttempt}
                                     THEN ${changedAttempts(:attemptChange::bytea)} ELSE attempts END""");
 
+    /** A {@code change_id} marks the row as moved, so that its next receive is recorded even if it is the first. */
     private static final String RELEASE = MessageSql.expand("""
             UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END,
-                                ${leaveOneAttempt}, ${endAttempt(delivery)}
+                                change_id = coalesce(change_id, 0), ${leaveOneAttempt}, ${endAttempt(delivery)}
             WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id
             """, RELEASE_FRAGMENTS);
@@ -167,6 +168,8 @@ class SelectedMessageRepository {
               SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED'))
             """;
 
+    private static final String FILE_BYTES = "SELECT pg_total_relation_size('bulk_message')";
+
     private static final RowMapper<Long> ID = (row, _) -> row.getLong("id");
 
     /** @param selected includes the skipped messages */
@@ -256,6 +259,11 @@ class SelectedMessageRepository {
                             : new Queued(bucket, time, id, sequence, text, lastReceive);
                 })
                 .list();
+    }
+
+    /** The disk space that all stored positions take, including the deleted ones that await a vacuum. */
+    long fileBytes() {
+        return jdbc.sql(FILE_BYTES).query(Long.class).single();
     }
 
     /** Deletes the selections of the tasks that have ended. */

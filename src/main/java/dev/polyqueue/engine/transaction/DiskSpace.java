@@ -7,6 +7,9 @@ public interface DiskSpace {
     /** For an external database, whose disk this server cannot see. PostgreSQL's own error then refuses a send. */
     DiskSpace UNKNOWN = _ -> {};
 
+    /** Enough for about 75 million messages, more than a scan finds within its time. */
+    long UNKNOWN_ROOM_FOR_SELECTIONS = 3L << 30;
+
     /**
      * Checks that there is room for new data. Call it in the transaction that stores the data.
      *
@@ -18,6 +21,18 @@ public interface DiskSpace {
     default long spare() {
         return Long.MAX_VALUE;
     }
+
+    /**
+     * The most bytes that the positions of selected messages may take, without any loss to the archives.
+     *
+     * @param archiveLimit the size to which the archives may grow
+     */
+    default long roomForSelections(long archiveLimit) {
+        return UNKNOWN_ROOM_FOR_SELECTIONS;
+    }
+
+    /** Reports how many bytes the positions of selected messages take now. */
+    default void selectionsTake(long bytes) {}
 
     /** Whether new data has just been refused, or has come close to that. */
     default boolean isAboutToRefuse() {

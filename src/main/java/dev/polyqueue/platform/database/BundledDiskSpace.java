@@ -46,6 +46,8 @@ final class BundledDiskSpace implements DiskSpace {
 
     private long reusableBytes;
 
+    private volatile long selectionBytes;
+
     /** The {@link System#nanoTime} until which {@link #isAboutToRefuse} holds. */
     private volatile long tightUntil = System.nanoTime();
 
@@ -71,7 +73,27 @@ final class BundledDiskSpace implements DiskSpace {
     /** Ends before the reserve begins, so that the archives are gone before a send is refused. */
     @Override
     public long spare() {
-        return disk.free() - disk.reserve() / 8 * 9;
+        return disk.free() + selectionsInReserve() - disk.reserve() / 8 * 9;
+    }
+
+    /**
+     * Selections get an eighth of the reserve, and a quarter of what the archives could never use. Those need twice
+     * their limit, because deleted rows take space too.
+     */
+    @Override
+    public long roomForSelections(long archiveLimit) {
+        long spareWithoutSelections = spare() + selectionBytes - selectionsInReserve();
+        return disk.reserve() / 8 + Math.max(0, spareWithoutSelections / 2 - archiveLimit) / 2;
+    }
+
+    @Override
+    public void selectionsTake(long bytes) {
+        selectionBytes = bytes;
+    }
+
+    /** This space counts as free, so that neither the archives nor sends have less because of it. */
+    private long selectionsInReserve() {
+        return Math.min(selectionBytes, disk.reserve() / 8);
     }
 
     @Override
@@ -80,7 +102,7 @@ final class BundledDiskSpace implements DiskSpace {
     }
 
     private synchronized boolean hasRoom(long bytes, long free) {
-        long left = free - 2 * bytes; // written to a table and to the WAL
+        long left = free + selectionsInReserve() - 2 * bytes; // written to a table and to the WAL
         if (left < disk.reserve() / 16 * 17) { // halfway between the end of the spare space and the reserve
             tightUntil = System.nanoTime() + RECENTLY.toNanos();
         }
@@ -89,7 +111,7 @@ final class BundledDiskSpace implements DiskSpace {
         }
         shortOfSpace = true;
         // The reusable space may be in a different table than the one being written, so keep most of the reserve free
-        if (bytes < reusableBytes && left >= disk.reserve() / 8 * 7) {
+        if (bytes < reusableBytes && left - selectionsInReserve() >= disk.reserve() / 8 * 7) {
             reusableBytes -= bytes;
             return true;
         }
@@ -119,7 +141,7 @@ final class BundledDiskSpace implements DiskSpace {
     }
 
     private synchronized boolean needsReclaiming() {
-        return shortOfSpace || disk.free() < disk.reserve();
+        return shortOfSpace || disk.free() + selectionsInReserve() < disk.reserve();
     }
 
     private synchronized void recordReclaimed(long reusable) {

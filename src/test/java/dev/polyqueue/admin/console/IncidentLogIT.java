@@ -7,8 +7,13 @@ import dev.polyqueue.security.AuditLog;
 import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
+import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 
 /** The audit log says who has changed which messages, and how many. */
 class IncidentLogIT {
@@ -29,10 +34,54 @@ class IncidentLogIT {
         assertThat(awaitLine("task "))
                 .startsWith("INFO task user=- address=")
                 .endsWith(" queue=orders api=SQS account=" + client.account + " region=us-east-1 group=primary"
-                        + " filter=body.id=a_b&state=visible action=delete selected=2 count=2 status=completed id="
+                        + " filter=body.id=sha256:7e18f737311b&state=visible action=delete selected=2 count=2 status=completed id="
                         + id);
         client.status("DELETE", "/orders/tasks/" + id);
         assertThat(lines("task ")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"search", "bodyContains", "body.email", "attribute.email", "messageGroup"})
+    void aConditionsValueIsNeitherLoggedNorStored(String name) {
+        String email = "jane@example.com";
+        String queue = client.createQueue("orders");
+        client.send(queue, "other");
+        client.sqs.sendMessage(message -> message.queueUrl(queue)
+                .messageBody("{\"email\": \"" + email + "\"}")
+                .messageGroupId(email)
+                .messageAttributes(Map.of(
+                        "email",
+                        MessageAttributeValue.builder()
+                                .dataType("String")
+                                .stringValue(email)
+                                .build())));
+        String filter = name + "=" + email + "&withoutAttribute=paid";
+        String selection =
+                client.post("/orders/selections?" + filter, "").get("id").asString();
+        await().until(() -> client.get("/orders/selections/" + selection)
+                .get("status")
+                .asString()
+                .equals("selected"));
+
+        client.post("/orders/tasks?" + filter, "{\"action\": \"delete\"}");
+        assertThat(awaitLine("task ")).contains(" count=1 ");
+        client.post("/orders/tasks?selection=" + selection, "{\"action\": \"delete\"}");
+
+        assertThat(await().until(() -> lines("task "), found -> found.size() == 2))
+                .allSatisfy(line ->
+                        assertThat(line).contains(" filter=" + name + "=" + digest(email) + "&withoutAttribute=paid "));
+        assertThat(lines(email)).isEmpty();
+        assertThat(TestServer.shared()
+                        .database()
+                        .jdbc()
+                        .queryForList(
+                                "SELECT t::text FROM bulk_task t WHERE account = ?", String.class, client.account))
+                .hasSize(3)
+                .noneMatch(row -> row.contains(email));
+    }
+
+    private static String digest(String value) {
+        return "sha256:" + DigestUtils.sha256Hex(value).substring(0, 12);
     }
 
     @Test
@@ -43,7 +92,8 @@ class IncidentLogIT {
         client.post("/orders/tasks?state=archived&search=wanted", "{\"action\": \"replay\"}");
 
         assertThat(awaitLine("task "))
-                .contains(" filter=search=wanted&state=archived action=replay selected=1 count=1 status=completed ");
+                .contains(" filter=search=" + digest("wanted")
+                        + "&state=archived action=replay selected=1 count=1 status=completed ");
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -310,7 +311,7 @@ class SelectionIT {
                 .bean(QueueCache.class)
                 .find(tasks.find(id).orElseThrow().queue())
                 .orElseThrow();
-        BulkTask selection = tasks.createSelection(stored, stored.primary(), Map.of());
+        BulkTask selection = tasks.createSelection(stored, stored.primary(), "", Map.of());
         BulkTask delete = tasks.create(stored, stored.primary(), BulkAction.DELETE, null, "");
 
         tasks.fail(selection, "Too slow");
@@ -319,6 +320,26 @@ class SelectionIT {
         assertThat(List.of("/selections/" + selection.id(), "/tasks/" + delete.id()))
                 .allSatisfy(path -> assertThat(client.get(queue.path(path)).toString())
                         .contains("\"status\":\"failed\"", "\"failure\":\"Too slow\""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTaskIsKeptForADayAfterItsEnd(boolean endedToday) {
+        open(Kind.SQS, "a");
+        String task = queue.task("delete", "");
+        queue.run(task);
+        TestServer.shared()
+                .database()
+                .jdbc()
+                .update(
+                        "UPDATE bulk_task SET created_at = created_at - interval '2 days',"
+                                + " progressed_at = progressed_at - make_interval(hours => ?) WHERE account = ?",
+                        endedToday ? 23 : 25,
+                        client.account);
+
+        TestServer.shared().bean(BulkTaskService.class).clean();
+
+        assertThat(client.status("GET", task)).isEqualTo(endedToday ? 200 : 404);
     }
 
     @Test
@@ -366,6 +387,9 @@ class SelectionIT {
         assertThat(client.change("GET", queue.path("/export?search=b&" + selection), "")
                         .body())
                 .contains("not with search");
+        assertThat(client.change("GET", queue.path("/export?state=delayed&messages=0.1.1"), "")
+                        .body())
+                .contains("not with state");
         assertThat(client.change("GET", queue.path("/export?group=orders-dlq&" + selection), "")
                         .body())
                 .contains("made with group=primary");

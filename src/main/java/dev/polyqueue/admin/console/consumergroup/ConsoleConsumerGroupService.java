@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -35,6 +36,7 @@ class ConsoleConsumerGroupService {
     private static final int MAX_TRIED = 100;
     private static final int MAX_SHOWN = 10;
     private static final String ATTRIBUTE = "attribute.";
+    private static final Set<String> TRIAL_PARAMETERS = Set.of("api", "account", "region", "filter");
     private static final SearchCriteria LATEST = new SearchCriteria(
             MessageState.ANY,
             SearchOrder.LAST_SENT_FIRST,
@@ -86,6 +88,12 @@ class ConsoleConsumerGroupService {
     }
 
     FilterTrial tryFilter(QueueReference reference, String filter, Map<String, String> parameters) {
+        for (String name : parameters.keySet()) {
+            if (!name.startsWith(ATTRIBUTE) && !TRIAL_PARAMETERS.contains(name)) {
+                throw new InvalidRequestException(
+                        "Unknown parameter " + name + ". The sample message takes only attribute.<name>");
+            }
+        }
         Queue queue = catalog.find(reference);
         AttributeFilter compiled = actions(queue).filter(filter);
         List<Attribute> attributes = parameters.entrySet().stream()

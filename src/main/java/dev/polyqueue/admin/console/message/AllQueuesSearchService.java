@@ -10,9 +10,9 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
-import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCursor;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -24,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,8 +83,8 @@ class AllQueuesSearchService {
                             + " nor except");
         }
         Place first = new Place(!cursor.group(1).isEmpty(), Integer.parseInt(cursor.group(2)));
-        MessagePosition position = MessageKeys.parseCursor(cursor.group(3));
-        Map<String, String> others = new HashMap<>(parameters);
+        SearchCursor position = MessageKeys.parseCursor(cursor.group(3));
+        Map<String, String> others = ConsoleMessageFilter.withoutPaging(parameters);
         BiPredicate<Message, ConsumerGroup> hasCause = DeadLetterCauseFinder.condition(others.remove("cause"));
         Map<Provider, ConsoleMessageFilter> filters = apis.all().stream()
                 .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> ConsoleMessageFilter.of(others, api)));
@@ -163,7 +162,7 @@ class AllQueuesSearchService {
             Deque<Target> targets,
             Map<Provider, ConsoleMessageFilter> filters,
             BiPredicate<Message, ConsumerGroup> hasCause,
-            @Nullable MessagePosition position,
+            @Nullable SearchCursor position,
             int limit,
             List<SearchResult> results) {
         Deadline deadline = Deadline.after(MAX_TIME);

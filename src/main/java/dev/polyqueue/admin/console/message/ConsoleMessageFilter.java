@@ -13,6 +13,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,6 @@ public record ConsoleMessageFilter(
             "group",
             "state",
             "order",
-            "after",
-            "limit",
             "field",
             "search",
             "bodyContains",
@@ -158,6 +157,14 @@ public record ConsoleMessageFilter(
                 archive,
                 needsBody || !fields.isEmpty() ? ALL_BYTES : PREVIEW_BYTES);
         return new ConsoleMessageFilter(criteria, exact, needsBody, searched, fields);
+    }
+
+    /** The parameters of a list without those for its paging, which nothing else accepts. */
+    static Map<String, String> withoutPaging(Map<String, String> parameters) {
+        Map<String, String> others = new HashMap<>(parameters);
+        others.remove("after");
+        others.remove("limit");
+        return others;
     }
 
     /**

@@ -7,10 +7,9 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
-import dev.polyqueue.engine.message.search.MessagePosition;
-import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchCursor;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -54,13 +53,13 @@ class DeadLetterCountService {
 
     DeadLetterCounts count(
             QueueReference reference, @Nullable String group, @Nullable String by, @Nullable String after) {
-        MessagePosition start = MessageKeys.parseCursor(after);
-        if (start instanceof Archived) {
+        SearchCursor start = MessageKeys.parseCursor(after);
+        if (start != null && start.after().archived()) {
             throw new InvalidRequestException("after must come from an earlier response, but is " + after);
         }
         Queue queue = catalog.find(reference);
         SearchCriteria all = ConsoleMessageFilter.of(Map.of(), apis.of(queue))
-                .withOrder(SearchOrder.NEWEST_FIRST, false)
+                .withOrder(SearchOrder.LAST_SENT_FIRST, false)
                 .criteria();
         return new Count(queue, catalog.consumerGroup(queue, group), all, by).continueAfter(start);
     }
@@ -86,7 +85,7 @@ class DeadLetterCountService {
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
-        DeadLetterCounts continueAfter(@Nullable MessagePosition position) {
+        DeadLetterCounts continueAfter(@Nullable SearchCursor position) {
             Deadline deadline = Deadline.after(MAX_TIME);
             int read = 0;
             do {

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.SearchCursor;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -63,10 +64,11 @@ class MessageBrowseService {
             @Nullable String group,
             @Nullable String after,
             int limit) {
-        MessagePosition start = MessageKeys.parseCursor(after);
+        SearchCursor start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
-        return page(queue, chosen, causes.filter(parameters, queue, chosen), start, limit);
+        ConsoleMessageFilter filter = causes.filter(ConsoleMessageFilter.withoutPaging(parameters), queue, chosen);
+        return page(queue, chosen, filter, start, limit);
     }
 
     MessageView show(QueueReference reference, String key, @Nullable String group, boolean body) {
@@ -106,14 +108,14 @@ class MessageBrowseService {
             Queue queue,
             ConsumerGroup consumerGroup,
             ConsoleMessageFilter filter,
-            @Nullable MessagePosition after,
+            @Nullable SearchCursor after,
             int limit) {
-        if (after != null && after.archived() != filter.isOfArchive()) {
+        if (after != null && after.after().archived() != filter.isOfArchive()) {
             throw new InvalidRequestException("after must come from a search for the same state");
         }
         Deadline deadline = Deadline.after(MAX_TIME);
         List<MessageView> messages = new ArrayList<>();
-        MessagePosition end = after;
+        SearchCursor end = after;
         int read = 0;
         int rejected = 0;
         long now;
@@ -134,7 +136,7 @@ class MessageBrowseService {
                 }
                 if (messages.size() == limit && unused > 0) {
                     end = step.endAt(found);
-                    read -= unused;
+                    read -= Math.min(unused, step.read());
                     break;
                 }
             }

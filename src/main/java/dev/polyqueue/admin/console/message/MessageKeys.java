@@ -3,9 +3,12 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
+import dev.polyqueue.engine.message.search.SearchCursor;
+import dev.polyqueue.engine.message.search.SearchCursor.Pass;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Converts between the position of a message and its {@code key} in requests and responses:
  * {@code bucket.visibleAt.id}, followed in a FIFO queue by {@code .sequence.group}, with the message group in Base64.
  * That of a message that has been received begins with {@code lastReceive} and {@code r}.
- * An archived message has {@code a}, followed by {@code replays.finishedAt.id.sequence.origin}.
+ * An archived message has {@code a}, followed by {@code replays.finishedAt.id.sequence.origin}. A search's cursor is a
+ * key, after a letter for its pass.
  */
 public final class MessageKeys {
 
@@ -25,7 +29,14 @@ public final class MessageKeys {
     private static final Pattern ARCHIVED = Pattern.compile(
             "(?<receive>)a([0-9]{1,9})\\.([0-9]{1,19})\\.([0-9]{1,19})\\.([0-9]{1,19})\\.([0-9]{1,19})");
 
+    private static final Map<Pass, String> PASS_LETTERS =
+            Map.of(Pass.BY_ID, "i", Pass.RECEIVED_ONCE, "o", Pass.MOVED, "m");
+
     private MessageKeys() {}
+
+    static String format(SearchCursor cursor) {
+        return PASS_LETTERS.getOrDefault(cursor.pass(), "") + format(cursor.after());
+    }
 
     public static String format(MessagePosition position) {
         return switch (position) {
@@ -49,8 +60,15 @@ public final class MessageKeys {
     }
 
     /** Parses the parameter {@code after}; null stands for the first page. */
-    static @Nullable MessagePosition parseCursor(@Nullable String after) {
-        return after == null ? null : parse("after", after);
+    static @Nullable SearchCursor parseCursor(@Nullable String after) {
+        if (after == null) {
+            return null;
+        }
+        return PASS_LETTERS.entrySet().stream()
+                .filter(letter -> after.startsWith(letter.getValue()))
+                .findAny()
+                .map(letter -> new SearchCursor(letter.getKey(), parse("after", after.substring(1))))
+                .orElseGet(() -> new SearchCursor(Pass.BY_KEY, parse("after", after)));
     }
 
     private static MessagePosition parse(String name, String key) {

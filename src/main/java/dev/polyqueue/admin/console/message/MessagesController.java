@@ -41,7 +41,9 @@ class MessagesController {
      * {@code outcome} is {@code deleted}, {@code expired} or {@code removed}.
      *
      * <p>If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are
-     * listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
+     * listed by priority or channel, and then by when they become visible, with the retried ones at the end. No
+     * message that stays in the queue is missed, but one that a consumer handles meanwhile can then come again, in its
+     * later state. FIFO queues are listed by message group.
      *
      * <p>After a quarter of a second, a long search returns whatever it has found so far, which can be nothing. As
      * long as the response includes {@code next}, repeat the request with that value as {@code after}.

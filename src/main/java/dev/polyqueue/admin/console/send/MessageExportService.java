@@ -7,9 +7,9 @@ import dev.polyqueue.admin.console.task.SelectionReader;
 import dev.polyqueue.admin.console.task.SelectionService;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.bulk.BulkTask;
-import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchCursor;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -77,12 +77,13 @@ class MessageExportService {
                 clocks.now(queue.account()) + 1);
         criteria.put("sentBefore", Instant.ofEpochMilli(sentBefore).toString());
         ConsoleMessageFilter filter =
-                causes.filter(criteria, queue, consumerGroup).withOrder(SearchOrder.AT_LEAST_ONCE, true);
+                causes.filter(criteria, queue, consumerGroup).withOrder(SearchOrder.FIRST_SENT_FIRST, true);
         MessageExport.Source source;
         if (selectionId != null) {
             BulkTask selection = selections.findToUse(queue, consumerGroup, selectionId, parameters);
             source = selected(selections.read(queue, consumerGroup, selection, parameters));
         } else if (keys != null) {
+            SelectionService.checkNoFilters("messages", parameters);
             source = selected(selections.read(queue, consumerGroup, List.of(keys.split(",", -1))));
         } else {
             source = matching(queue, consumerGroup, filter.criteria());
@@ -102,7 +103,7 @@ class MessageExportService {
 
     private MessageExport.Source matching(Queue queue, ConsumerGroup consumerGroup, SearchCriteria criteria) {
         return new MessageExport.Source() {
-            private @Nullable MessagePosition position;
+            private @Nullable SearchCursor position;
 
             @Override
             public MessageExport.Step next() {

@@ -11,6 +11,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.StreamedResponse;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.ConsoleUser;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -47,6 +48,10 @@ class TransferController {
     private final MessageImportService imports;
     private final ApiRegistry apis;
     private final MemoryBudget budget;
+
+    /** An export keeps its memory for long, so viewers' exports would throttle everybody else in a shared budget. */
+    private final MemoryBudget viewersBudget;
+
     private final WorkerPool readPool;
 
     TransferController(
@@ -61,13 +66,14 @@ class TransferController {
         this.imports = imports;
         this.apis = apis;
         this.budget = budget;
+        this.viewersBudget = new MemoryBudget(budget.limit());
         this.readPool = readPool;
     }
 
     /**
      * Downloads messages as a file. Selects messages the same way as {@code listMessages}, and includes their bodies.
      * They are in the order of sending: within each message group in a FIFO queue, and otherwise if there are up to
-     * 10,000. A message that is received during the export is still included exactly once. With
+     * 10,000. Each message that stays in the queue is included once, whatever consumers do meanwhile. With
      * {@code messages} or {@code selection}, those that were received since they were selected are skipped, as in other
      * actions. If the database stops responding, the last line contains an {@code error} field.
      *
@@ -92,7 +98,8 @@ class TransferController {
         Map<String, String> filters = new LinkedHashMap<>(parameters);
         filters.remove("endMark");
         MessageExport export = exports.export(queue, group, filters, messages, selection);
-        Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
+        MemoryBudget own = ConsoleUser.of(request).isViewer() ? viewersBudget : budget;
+        Reservation memory = own.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
         response.setContentType(LINES);
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,

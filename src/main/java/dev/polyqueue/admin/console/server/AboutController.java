@@ -8,7 +8,7 @@ import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.security.keys.Role;
+import dev.polyqueue.security.ConsoleUser;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
@@ -68,14 +68,12 @@ class AboutController {
     /** Shows which features are available to the caller. */
     @GetMapping("/console")
     About aboutConsole(HttpServletRequest request) {
-        if (request.getRemoteUser() == null) {
-            return new About(console.isReadOnly(), settings.hasTestTools(), null);
-        }
-        Role role = request.isUserInRole(Role.OPERATOR.name()) ? Role.OPERATOR : Role.VIEWER;
+        ConsoleUser user = ConsoleUser.of(request);
+        String name = user.name();
         return new About(
-                console.isReadOnly() || role == Role.VIEWER,
+                console.isReadOnly() || user.isViewer(),
                 settings.hasTestTools(),
-                new UserView(request.getRemoteUser(), role.toString()));
+                name == null ? null : new UserView(name, user.role().toString()));
     }
 
     /**

@@ -2,8 +2,10 @@ package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.ConsoleUser;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -31,8 +33,8 @@ class SelectionController {
     /**
      * Records which messages match now. Takes the filters of {@code listMessages}, and changes no message, so viewers
      * may use it. Once its status is {@code selected}, pass its {@code id} to {@code createTask} or
-     * {@code exportMessages}, as often as you like. A selection lasts a day, and each queue keeps its newest 20.
-     * It fails if the search takes more than 10 minutes, or if the disk is full.
+     * {@code exportMessages}, as often as you like. A selection lasts a day, and each queue keeps each
+     * user's newest 20. It fails if the search takes more than 10 minutes, or if there is too little disk space.
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      */
@@ -41,8 +43,9 @@ class SelectionController {
     SelectionView createSelection(
             QueueReference reference,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
-            @RequestParam(required = false) @Nullable String group) {
-        return selections.create(reference, parameters, group);
+            @RequestParam(required = false) @Nullable String group,
+            HttpServletRequest http) {
+        return selections.create(reference, parameters, group, ConsoleUser.of(http));
     }
 
     /**

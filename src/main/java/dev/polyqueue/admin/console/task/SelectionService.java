@@ -14,6 +14,8 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.AuditLog;
+import dev.polyqueue.security.ConsoleUser;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,7 @@ import org.springframework.stereotype.Service;
 @ConditionalOnConsole
 public class SelectionService {
 
-    private static final Set<String> WITH_SELECTION =
-            Set.of("api", "account", "region", "group", "selection", "except");
+    private static final Set<String> WITH_SELECTED = Set.of("api", "account", "region", "group", "except");
 
     /** A selection stores its filters, and any viewer can make one. */
     private static final int MAX_FILTER_CHARS = 32_000;
@@ -54,7 +55,8 @@ public class SelectionService {
         this.apis = apis;
     }
 
-    SelectionView create(QueueReference reference, Map<String, String> parameters, @Nullable String group) {
+    SelectionView create(
+            QueueReference reference, Map<String, String> parameters, @Nullable String group, ConsoleUser user) {
         if (parameters.toString().length() > MAX_FILTER_CHARS) {
             throw new InvalidRequestException(
                     "A selection's filters must not be longer than " + MAX_FILTER_CHARS + " characters in all");
@@ -62,8 +64,9 @@ public class SelectionService {
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
+        Map<String, String> stored = AuditLog.withoutContent(parameters); // only the search itself needs the values
         return SelectionView.of(selector.recordSelection(
-                () -> tasks.createSelection(queue, chosen, Map.copyOf(parameters)), queue, chosen, filter));
+                () -> tasks.createSelection(queue, chosen, user.id(), stored), queue, chosen, filter, user));
     }
 
     SelectionView show(QueueReference reference, String id) {
@@ -80,11 +83,7 @@ public class SelectionService {
 
     /** Finds the selection that a request wants to use. */
     public BulkTask findToUse(Queue queue, ConsumerGroup group, String id, Map<String, String> parameters) {
-        for (String name : parameters.keySet()) {
-            if (!WITH_SELECTION.contains(name)) {
-                throw new InvalidRequestException("A selection can be combined with except, but not with " + name);
-            }
-        }
+        checkNoFilters("selection", parameters);
         BulkTask selection = find(queue, id);
         if (!selection.group().equals(group.name())) {
             throw new InvalidRequestException("The selection was made with group=" + selection.group());
@@ -96,6 +95,16 @@ public class SelectionService {
                             : "The selection could not be recorded. Select the messages again");
         }
         return selection;
+    }
+
+    /** @param source the parameter that says which messages are selected */
+    public static void checkNoFilters(String source, Map<String, String> parameters) {
+        for (String name : parameters.keySet()) {
+            if (!name.equals(source) && !WITH_SELECTED.contains(name)) {
+                throw new InvalidRequestException(
+                        "The parameter " + source + " can be combined with except, but not with " + name);
+            }
+        }
     }
 
     /** @param parameters those of the request, which may name exceptions */

@@ -20,8 +20,8 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.ConsoleUser;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -45,11 +45,10 @@ final class TaskMessageSelector {
 
     private static final Logger log = LoggerFactory.getLogger(TaskMessageSelector.class);
 
-    /** Each can hold two database connections. */
-    private static final int MAX_RUNNING = 4;
+    /** Each turn can hold two database connections. */
+    private static final int OPERATOR_TURNS = 4;
 
-    /** Viewers may make selections, and must leave turns for the operators' tasks. */
-    private static final int MAX_SELECTIONS = 2;
+    private static final int VIEWER_TURNS = 2;
 
     private static final Duration MAX_SCAN = Duration.ofMinutes(10);
 
@@ -70,8 +69,8 @@ final class TaskMessageSelector {
     private final ClockRegistry clocks;
     private final Executor executor;
     private final Duration maxWait;
-    private final Semaphore turns = new Semaphore(MAX_RUNNING, true);
-    private final Semaphore selectionTurns = new Semaphore(MAX_SELECTIONS, true);
+    private final Semaphore operatorTurns = new Semaphore(OPERATOR_TURNS, true);
+    private final Semaphore viewerTurns = new Semaphore(VIEWER_TURNS, true);
 
     TaskMessageSelector(
             BulkTaskService tasks,
@@ -94,12 +93,17 @@ final class TaskMessageSelector {
      */
     BulkTask search(
             Supplier<BulkTask> create, Queue queue, ConsumerGroup group, ConsoleMessageFilter filter, boolean start) {
-        return search(create, queue, group, filter, start, List.of(turns));
+        return search(create, queue, group, filter, start, false);
     }
 
     /** Like {@link #search}, for a task that only selects. */
-    BulkTask recordSelection(Supplier<BulkTask> create, Queue queue, ConsumerGroup group, ConsoleMessageFilter filter) {
-        return search(create, queue, group, filter, false, List.of(selectionTurns, turns));
+    BulkTask recordSelection(
+            Supplier<BulkTask> create,
+            Queue queue,
+            ConsumerGroup group,
+            ConsoleMessageFilter filter,
+            ConsoleUser user) {
+        return search(create, queue, group, filter, false, user.isViewer());
     }
 
     private BulkTask search(
@@ -108,7 +112,7 @@ final class TaskMessageSelector {
             ConsumerGroup group,
             ConsoleMessageFilter filter,
             boolean start,
-            List<Semaphore> needed) {
+            boolean forViewer) {
         SearchCriteria all =
                 filter.withOrder(SearchOrder.FIRST_SENT_FIRST, false).criteria();
         Predicate<FoundMessage> matches = found -> filter.exact().test(found.message());
@@ -117,7 +121,7 @@ final class TaskMessageSelector {
                 queue,
                 all,
                 start,
-                needed,
+                forViewer,
                 sink -> scanner.scan(
                         queue,
                         group,
@@ -130,7 +134,7 @@ final class TaskMessageSelector {
     /** Like {@link #search}, for the messages of a selection. Those that were received since count as skipped. */
     BulkTask copy(
             Supplier<BulkTask> create, Queue queue, SelectionReader selection, SearchCriteria searched, boolean start) {
-        return begin(create, queue, searched, start, List.of(turns), sink -> {
+        return begin(create, queue, searched, start, false, sink -> {
             while (selection.hasNext()) {
                 Reread step = selection.next(false);
                 if (!sink.add(step.messages(), step.skipped(), clocks.now(queue.account()))) {
@@ -146,25 +150,20 @@ final class TaskMessageSelector {
             Queue queue,
             SearchCriteria searched,
             boolean start,
-            List<Semaphore> needed,
+            boolean forViewer,
             Source source) {
         CountDownLatch begun = new CountDownLatch(1);
-        List<Semaphore> held = new ArrayList<>();
-        Deadline deadline = Deadline.after(maxWait);
         try {
+            if (!turns(forViewer).tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new OverloadedException();
+            }
             BulkTask task;
             try {
-                for (Semaphore turn : needed) {
-                    if (!turn.tryAcquire(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
-                        throw new OverloadedException();
-                    }
-                    held.add(turn);
-                }
                 task = create.get();
                 TaskScope scope = new TaskScope(queue, task.action(), searched);
-                executor.execute(() -> select(task, scope, start, source, begun, held));
-            } catch (RuntimeException | InterruptedException failure) {
-                held.forEach(Semaphore::release);
+                executor.execute(() -> select(task, scope, start, source, begun, forViewer));
+            } catch (RuntimeException failure) {
+                turns(forViewer).release();
                 throw failure;
             }
             if (!begun.await(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -177,7 +176,7 @@ final class TaskMessageSelector {
     }
 
     private void select(
-            BulkTask task, TaskScope scope, boolean start, Source source, CountDownLatch begun, List<Semaphore> held) {
+            BulkTask task, TaskScope scope, boolean start, Source source, CountDownLatch begun, boolean forViewer) {
         try {
             boolean isComplete = source.feed((messages, skipped, now) -> {
                 begun.countDown();
@@ -186,7 +185,7 @@ final class TaskMessageSelector {
                                 found -> scope.verdictOn(found, now),
                                 Collectors.mapping(FoundMessage::position, Collectors.toList())));
                 int spared = sorted.getOrDefault(Verdict.SKIP, List.of()).size();
-                return tasks.select(task, sorted.getOrDefault(Verdict.SELECT, List.of()), skipped + spared);
+                return tasks.select(task, sorted.getOrDefault(Verdict.SELECT, List.of()), skipped + spared, forViewer);
             });
             if (isComplete) {
                 tasks.selected(task);
@@ -199,8 +198,12 @@ final class TaskMessageSelector {
             tasks.fail(task, reason(e));
         } finally {
             begun.countDown();
-            held.forEach(Semaphore::release);
+            turns(forViewer).release();
         }
+    }
+
+    private Semaphore turns(boolean forViewer) {
+        return forViewer ? viewerTurns : operatorTurns;
     }
 
     private static @Nullable String reason(RuntimeException failure) {

@@ -206,7 +206,10 @@ class MessageMaintenanceRepository {
             ORDER BY consumer_group_id, id LIMIT :limit
             """);
 
-    /** Deletes an entry of {@code moved_delivery}, after checking again that its delivery is not at that position. */
+    /**
+     * Deletes an entry of {@code moved_delivery}, after checking again that its delivery is not at that position. It
+     * spares an entry that a concurrent move has changed, because it cannot see the delivery at the new position.
+     */
     private static final String OLD_MOVE = """
             DELETE FROM moved_delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = :id AND NOT EXISTS (
@@ -214,6 +217,9 @@ class MessageMaintenanceRepository {
               WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = moved_delivery.consumer_group_id
                 AND delivery.bucket = moved_delivery.bucket AND delivery.visible_at = moved_delivery.visible_at
                 AND delivery.id = moved_delivery.id)
+              AND (bucket, visible_at) = (
+                SELECT bucket, visible_at FROM moved_delivery AS seen
+                WHERE seen.queue_id = :queueId AND seen.consumer_group_id = :consumerGroupId AND seen.id = :id)
             """;
 
     private static final String NEXT_WITH_PAYLOADS = MessageSql.expand("""

@@ -39,8 +39,6 @@ public sealed interface MessagePosition {
     record Queued(int bucket, long visibleAt, long id, long sequence, String messageGroup, long lastReceive)
             implements MessagePosition {
 
-        private static final long BY_ID = -1;
-
         public static Queued standard(int bucket, long visibleAt, long id) {
             return new Queued(bucket, visibleAt, id, 0, "", NO_RECEIVE);
         }
@@ -69,15 +67,6 @@ public sealed interface MessagePosition {
         public static long lastReceive(int receiveCount, Attempts attempts) {
             List<DeliveryAttempt> all = attempts.entries();
             return receiveCount + (all.isEmpty() ? 0 : all.getLast().receivedAt());
-        }
-
-        /** The position from which a search in the order of sending continues. */
-        static Queued afterId(long id) {
-            return standard(0, BY_ID, id);
-        }
-
-        boolean isById() {
-            return visibleAt == BY_ID;
         }
     }
 

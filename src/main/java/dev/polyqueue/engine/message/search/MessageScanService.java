@@ -59,17 +59,17 @@ public class MessageScanService {
             // Any read takes the snapshot. With an earlier time, its newest messages would seem delayed
             search.groupsWithMessages(List.of(queue));
             long now = clocks.now(queue.account());
-            MessagePosition position = null;
+            SearchCursor cursor = null;
             do {
-                SearchPage step = search.next(queue, consumerGroup, criteria, position, MAX_PER_STEP, now);
+                SearchPage step = search.next(queue, consumerGroup, criteria, cursor, MAX_PER_STEP, now);
                 if (!Boolean.TRUE.equals(outside.execute(_ -> visitor.visit(step.messages(), now)))) {
                     return false;
                 }
-                position = step.end();
-                if (position != null) {
+                cursor = step.end();
+                if (cursor != null) {
                     checkMayContinue(criteria, deadline);
                 }
-            } while (position != null);
+            } while (cursor != null);
             return true;
         }));
     }

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
+import dev.polyqueue.engine.message.search.SearchCursor.Pass;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.Queue;
@@ -43,56 +44,68 @@ class MessageSearchRepository {
     static final String LAST_GROUP =
             Character.toString(Character.MAX_CODE_POINT).repeat(65);
 
+    private static final String HAS_STATE = """
+            CASE WHEN visible_at <= :now THEN :visible::boolean
+                 WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END""";
+
+    /**
+     * <code>${isMoved}</code>: the delivery belongs to {@link Pass#MOVED}. An entry in {@code moved_delivery} counts
+     * only at the delivery's position, because it can be from before a redrive. {@code EXISTS} might read all entries.
+     *
+     * <p><code>${isReceivedOnce}</code>: if not, it belongs to {@link Pass#RECEIVED_ONCE}. Even the first receive of a
+     * dead letter is recorded.
+     */
+    private static final Map<String, String> STANDARD_FRAGMENTS = Map.of(
+            "isMoved", """
+                    (delivery.change_id IS NOT NULL AND (
+                      SELECT true FROM moved_delivery AS entry
+                      WHERE entry.queue_id = :queueId AND entry.consumer_group_id = :consumerGroupId
+                        AND entry.id = delivery.id AND entry.bucket = delivery.bucket
+                        AND entry.visible_at = delivery.visible_at
+                      LIMIT 1) IS NOT NULL)""",
+            "isReceivedOnce", "(delivery.receive_count = 1 AND delivery.source IS NULL)",
+            "isByKey", "NOT (:skipsReceivedOnce::boolean AND ${isReceivedOnce} OR ${isMoved})",
+            "content", """
+                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                    delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                    coalesce(delivery.body, payload.body) AS body, delivery.attempts""",
+            "withPayload", """
+                    delivery
+                    LEFT JOIN payload
+                      ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id""");
+
     /** Searches a bucket from a position onwards, in the order of the primary key. */
-    private static final String OLDEST_FIRST = step("""
-            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
-                   delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                   delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                   coalesce(delivery.body, payload.body) AS body, delivery.attempts
-            FROM delivery
-            LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
-              AND delivery.bucket = :bucket
-              AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
-            ORDER BY delivery.visible_at, delivery.id LIMIT :rows
-            """);
+    private static final String OLDEST_FIRST = inBucket("""
+            (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
+            ORDER BY delivery.visible_at, delivery.id""");
 
     /** Searches a bucket from a position backwards. */
-    private static final String NEWEST_FIRST = step("""
-            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
-                   delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                   delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                   coalesce(delivery.body, payload.body) AS body, delivery.attempts
-            FROM delivery
-            LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
-              AND delivery.bucket = :bucket
-              AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
-            ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows
-            """);
+    private static final String NEWEST_FIRST = inBucket("""
+            (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
+            ORDER BY delivery.visible_at DESC, delivery.id DESC""");
 
     /**
      * Searches all buckets in the order of the message IDs; {@code :direction} is 1 or -1. It sorts the index entries
      * of the whole consumer group, but reads only the rows that this step needs.
      */
-    private static final String BY_ID = step("""
-            SELECT sorted.bucket, sorted.visible_at, sorted.id, NULL AS message_group, 0 AS sequence, found.*
-            FROM (
+    private static final String BY_ID = atPositions("""
+            SELECT bucket, visible_at, id FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND id * :direction::int8 > :id::int8 * :direction::int8
+            ORDER BY id * :direction::int8 LIMIT :rows""", "true");
+
+    /** Reads the index {@code delivery_received} backwards. It lacks the ID, so a step sorts the ties. */
+    private static final String RECEIVED_ONCE = atPositions("""
+            SELECT * FROM (
               SELECT bucket, visible_at, id FROM delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND id * :direction::int8 > :id::int8 * :direction::int8
-              ORDER BY id * :direction::int8 LIMIT :rows) AS sorted
-            CROSS JOIN LATERAL (
-              SELECT delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                     delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                     coalesce(delivery.body, payload.body) AS body, delivery.attempts
-              FROM delivery
-              LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
-                AND delivery.bucket = sorted.bucket AND delivery.visible_at = sorted.visible_at
-                AND delivery.id = sorted.id
-              LIMIT 1) AS found
-            """);
+                AND receive_count = 1 AND (bucket >= 0 OR channel IS NOT NULL)
+                AND visible_at <= :visibleAt AND (visible_at < :visibleAt OR id < :id)
+              ORDER BY visible_at DESC FETCH FIRST (:rows::int8) ROWS WITH TIES) AS tied
+            ORDER BY visible_at DESC, id DESC LIMIT :rows""", "${isReceivedOnce} AND NOT ${isMoved}");
+
+    private static final String MOVED_OLDEST_FIRST = moved("id > :id ORDER BY id");
+    private static final String MOVED_NEWEST_FIRST = moved("id < :id ORDER BY id DESC");
 
     /** Searches a FIFO queue from a position onwards, by message group and sequence number. */
     private static final String FIFO = step("""
@@ -100,7 +113,7 @@ class MessageSearchRepository {
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND (message_group, sequence) > (:messageGroup, :sequence) AND message_group <= :lastGroup
             ORDER BY message_group, sequence LIMIT :rows
-            """);
+            """, HAS_STATE, "");
 
     private static final String HAS_AFTER = """
             SELECT EXISTS (
@@ -250,10 +263,41 @@ class MessageSearchRepository {
         this.maxMessageBytes = memory.maxMessageBytes();
     }
 
-    private static String step(String rows) {
-        return step(rows, """
-                CASE WHEN visible_at <= :now THEN :visible::boolean
-                     WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END""", "");
+    /** @param range the condition on the positions, and their order */
+    private static String inBucket(String range) {
+        return standardStep("""
+                SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                       ${content}, ${isByKey} AS in_pass
+                FROM ${withPayload}
+                WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+                  AND delivery.bucket = :bucket AND %s LIMIT :rows
+                """.formatted(range));
+    }
+
+    private static String moved(String range) {
+        return atPositions("""
+                SELECT bucket, visible_at, id FROM moved_delivery
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND %s LIMIT :rows
+                """.formatted(range), "delivery.change_id IS NOT NULL");
+    }
+
+    /** A position without a delivery gives a row that never matches, so that the next step can continue after it. */
+    private static String atPositions(String positions, String inPass) {
+        return standardStep("""
+                SELECT wanted.bucket, wanted.visible_at, wanted.id, NULL AS message_group, 0 AS sequence, found.*
+                FROM (%s) AS wanted
+                LEFT JOIN LATERAL (
+                  SELECT ${content}, %s AS in_pass
+                  FROM ${withPayload}
+                  WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+                    AND delivery.bucket = wanted.bucket AND delivery.visible_at = wanted.visible_at
+                    AND delivery.id = wanted.id
+                  LIMIT 1) AS found ON true
+                """.formatted(positions, inPass));
+    }
+
+    private static String standardStep(String rows) {
+        return step(MessageSql.expand(rows, STANDARD_FRAGMENTS), "in_pass AND " + HAS_STATE, "");
     }
 
     /**
@@ -336,7 +380,12 @@ class MessageSearchRepository {
      *
      * @param sentAfter messages sent at this time or earlier have expired
      */
-    record Search(Queue queue, int consumerGroupId, SearchCriteria criteria, long now, long sentAfter) {}
+    record Search(Queue queue, int consumerGroupId, SearchCriteria criteria, long now, long sentAfter) {
+
+        boolean hasPassForReceivedOnce() {
+            return criteria.order().isNewestFirst() && queue.settings().bucketing() != Bucketing.RECEIVE_STATE;
+        }
+    }
 
     /**
      * Reads messages of one bucket.
@@ -358,6 +407,7 @@ class MessageSearchRepository {
         boolean skips = newestFirst ? after.visibleAt() > latest : after.visibleAt() < earliest;
         long first = newestFirst ? latest : earliest;
         StatementSpec select = jdbc.sql(newestFirst ? NEWEST_FIRST : OLDEST_FIRST)
+                .param("skipsReceivedOnce", search.hasPassForReceivedOnce())
                 .param("bucket", after.bucket())
                 .param("visibleAt", skips ? first : after.visibleAt())
                 .param("id", skips ? Long.MAX_VALUE : after.id())
@@ -370,6 +420,19 @@ class MessageSearchRepository {
         StatementSpec select =
                 jdbc.sql(BY_ID).param("direction", direction(search)).param("id", after);
         return read(select, search, rows, limit);
+    }
+
+    /** Reads messages in {@link Pass#RECEIVED_ONCE}, see {@link #standard}. */
+    List<Row> receivedOnce(Search search, Queued after, int rows, int limit) {
+        StatementSpec select =
+                jdbc.sql(RECEIVED_ONCE).param("visibleAt", after.visibleAt()).param("id", after.id());
+        return read(select, search, rows, limit);
+    }
+
+    /** Reads messages in {@link Pass#MOVED}, see {@link #standard}. */
+    List<Row> moved(Search search, long after, int rows, int limit) {
+        String statement = search.criteria.order().isNewestFirst() ? MOVED_NEWEST_FIRST : MOVED_OLDEST_FIRST;
+        return read(jdbc.sql(statement).param("id", after), search, rows, limit);
     }
 
     /** Whether {@link #byId} has more to read. */

@@ -5,8 +5,10 @@ import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
+import dev.polyqueue.engine.message.search.SearchCursor.Pass;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.ArrayList;
@@ -73,7 +75,7 @@ public class MessageSearchService {
             Queue queue,
             ConsumerGroup consumerGroup,
             SearchCriteria criteria,
-            @Nullable MessagePosition after,
+            @Nullable SearchCursor after,
             int limit) {
         return next(queue, consumerGroup, criteria, after, limit, clocks.now(queue.account()));
     }
@@ -83,12 +85,13 @@ public class MessageSearchService {
             Queue queue,
             ConsumerGroup consumerGroup,
             SearchCriteria criteria,
-            @Nullable MessagePosition after,
+            @Nullable SearchCursor after,
             int limit,
             long now) {
         if (criteria.state() == MessageState.ARCHIVED) {
             Search all = new Search(queue, consumerGroup.id(), criteria, now, Long.MIN_VALUE);
-            return page(archive.next(all, consumerGroup.archiveId(), (Archived) after, MAX_ROWS, limit));
+            Archived from = after == null ? null : (Archived) after.after();
+            return page(Pass.BY_KEY, archive.next(all, consumerGroup.archiveId(), from, MAX_ROWS, limit), null);
         }
         long sentAfter = criteria.state() == MessageState.ANY ? hiddenUntil(queue, now) : queue.expiredUntil(now);
         if (!criteria.ids().isEmpty() && after == null) {
@@ -96,18 +99,30 @@ public class MessageSearchService {
             if (found.isPresent()) {
                 Optional<FoundMessage> matching =
                         found.filter(each -> criteria.admits(each.message(), each.state(queue, now)));
-                return new SearchPage(matching.stream().toList(), null, 1);
+                return new SearchPage(matching.stream().toList(), Pass.BY_ID, null, 1);
             }
         }
         Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);
-        Queued from = (Queued) after;
         if (queue.isFifo()) {
-            return fifo(search, from, limit);
+            Queued from = after == null ? Queued.fifo(0, 0, Long.MIN_VALUE, "") : (Queued) after.after();
+            return page(Pass.BY_KEY, repository.fifo(search, from, MAX_ROWS, limit), null);
         }
-        boolean isById = from == null
-                ? criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
-                : from.isById();
-        return isById ? byId(search, from, limit) : standard(search, from, limit);
+        if (after == null) {
+            return criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
+                    ? byId(search, start(search), limit)
+                    : byKey(search, null, limit);
+        }
+        Queued from = (Queued) after.after();
+        return switch (after.pass()) {
+            case BY_ID -> byId(search, from, limit);
+            case BY_KEY -> byKey(search, from, limit);
+            case RECEIVED_ONCE ->
+                page(
+                        Pass.RECEIVED_ONCE,
+                        repository.receivedOnce(search, from, MAX_ROWS, limit),
+                        new SearchCursor(Pass.MOVED, start(search)));
+            case MOVED -> page(Pass.MOVED, repository.moved(search, from.id(), MAX_ROWS, limit), null);
+        };
     }
 
     /**
@@ -118,40 +133,41 @@ public class MessageSearchService {
         return policy.periodOf(queue).isZero() ? queue.expiredUntil(now) : Long.MIN_VALUE;
     }
 
-    private SearchPage fifo(Search search, @Nullable Queued after, int limit) {
-        Queued start = after == null ? Queued.fifo(0, 0, Long.MIN_VALUE, "") : after;
-        return page(repository.fifo(search, start, MAX_ROWS, limit));
+    /** A position before all messages, in the direction of the search. */
+    private static Queued start(Search search) {
+        long first = search.criteria().order().isNewestFirst() ? Long.MAX_VALUE : 0;
+        return Queued.standard(0, first, first);
     }
 
-    private static SearchPage page(List<Row> rows) {
+    /** @param nextPass where the search continues if there are no rows */
+    private static SearchPage page(Pass pass, List<Row> rows, @Nullable SearchCursor nextPass) {
         if (rows.isEmpty()) {
-            return new SearchPage(List.of(), null, 0);
+            return new SearchPage(List.of(), pass, nextPass, 0);
         }
         Row last = rows.getLast();
-        return new SearchPage(matching(rows), last.found().position(), last.number());
+        int read = pass == Pass.RECEIVED_ONCE || pass == Pass.MOVED ? 0 : last.number();
+        return new SearchPage(
+                matching(rows), pass, new SearchCursor(pass, last.found().position()), read);
     }
 
-    private SearchPage byId(Search search, @Nullable Queued after, int limit) {
-        long id = after != null ? after.id() : search.criteria().order().isNewestFirst() ? Long.MAX_VALUE : 0;
-        List<Row> rows = repository.byId(search, id, MAX_ROWS, limit);
-        if (rows.isEmpty()) {
-            return new SearchPage(List.of(), null, 0);
-        }
-        Row last = rows.getLast();
-        long lastId = last.found().position().id();
-        boolean hasMore = repository.hasAfter(search, lastId);
-        return new SearchPage(matching(rows), hasMore ? Queued.afterId(lastId) : null, last.number(), true);
+    private SearchPage byId(Search search, Queued after, int limit) {
+        SearchPage page = page(Pass.BY_ID, repository.byId(search, after.id(), MAX_ROWS, limit), null);
+        SearchCursor end = page.end();
+        return end == null || repository.hasAfter(search, end.after().id())
+                ? page
+                : new SearchPage(page.messages(), Pass.BY_ID, null, page.read());
     }
 
-    private SearchPage standard(Search search, @Nullable Queued after, int limit) {
-        SearchOrder order = search.criteria().order();
-        boolean descending = order.isNewestFirst() || order == SearchOrder.AT_LEAST_ONCE;
+    private SearchPage byKey(Search search, @Nullable Queued after, int limit) {
+        boolean newestFirst = search.criteria().order().isNewestFirst();
+        // In SQS, a first receive moves a message to the next lower bucket
+        boolean descending = newestFirst || search.queue().settings().bucketing() == Bucketing.RECEIVE_STATE;
         List<FoundMessage> found = new ArrayList<>();
         int read = 0;
         int buckets = 0; // counted so that a step also ends if there are many
         long bytes = 0;
         Queued position = after;
-        while (found.size() < limit && read + buckets < MAX_ROWS && bytes < MAX_PAGE_BYTES) {
+        do {
             List<Row> rows = position == null
                     ? List.of()
                     : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
@@ -160,10 +176,10 @@ public class MessageSearchService {
                 Optional<Integer> next =
                         repository.nextBucket(search.queue(), search.consumerGroupId(), bucket, descending);
                 if (next.isEmpty()) {
-                    return new SearchPage(found, null, read);
+                    Pass nextPass = search.hasPassForReceivedOnce() ? Pass.RECEIVED_ONCE : Pass.MOVED;
+                    return new SearchPage(found, Pass.BY_KEY, new SearchCursor(nextPass, start(search)), read);
                 }
-                long start = order.isNewestFirst() ? Long.MAX_VALUE : Long.MIN_VALUE;
-                position = Queued.standard(next.get(), start, 0);
+                position = Queued.standard(next.get(), newestFirst ? Long.MAX_VALUE : Long.MIN_VALUE, 0);
                 buckets++;
             } else {
                 for (FoundMessage each : matching(rows)) {
@@ -175,8 +191,8 @@ public class MessageSearchService {
                 read += last.number();
                 position = (Queued) last.found().position();
             }
-        }
-        return new SearchPage(found, position, read);
+        } while (found.size() < limit && read + buckets < MAX_ROWS && bytes < MAX_PAGE_BYTES);
+        return new SearchPage(found, Pass.BY_KEY, new SearchCursor(Pass.BY_KEY, position), read);
     }
 
     private static List<FoundMessage> matching(List<Row> rows) {

@@ -2,7 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 /** The order in which the messages of a standard queue are read. */
 public enum SearchOrder {
-    /** Bucket by bucket, and in each by the time at which they become visible. */
+    /** Bucket by bucket, and in each by the time at which they become visible. See {@link SearchCursor}. */
     NEWEST_FIRST,
     /** The reverse of {@link #NEWEST_FIRST}. */
     OLDEST_FIRST,
@@ -12,18 +12,13 @@ public enum SearchOrder {
      */
     LAST_SENT_FIRST,
     /** The reverse of {@link #LAST_SENT_FIRST}. */
-    FIRST_SENT_FIRST,
-    /**
-     * Like {@link #FIRST_SENT_FIRST}, but if there are too many messages to sort, the received ones come last. A
-     * message that is received during the search is then not missed, but it may be returned twice.
-     */
-    AT_LEAST_ONCE;
+    FIRST_SENT_FIRST;
 
     boolean isNewestFirst() {
         return this == NEWEST_FIRST || this == LAST_SENT_FIRST;
     }
 
     boolean isBySending() {
-        return this == LAST_SENT_FIRST || this == FIRST_SENT_FIRST || this == AT_LEAST_ONCE;
+        return this == LAST_SENT_FIRST || this == FIRST_SENT_FIRST;
     }
 }

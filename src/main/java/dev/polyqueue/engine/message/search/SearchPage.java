@@ -1,25 +1,21 @@
 package dev.polyqueue.engine.message.search;
 
-import dev.polyqueue.engine.message.search.MessagePosition.Queued;
+import dev.polyqueue.engine.message.search.SearchCursor.Pass;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one step of a search.
  *
+ * @param pass the one that has found the messages
  * @param end where the next step continues; null if all messages have been read
- * @param read the number of messages that were looked at
- * @param isById whether the messages are in the order of their IDs, and not of the primary key
+ * @param read the number of messages that were looked at. The first pass looks at all, so later ones add none
  */
 public record SearchPage(
-        List<FoundMessage> messages, @Nullable MessagePosition end, int read, boolean isById) {
+        List<FoundMessage> messages, Pass pass, @Nullable SearchCursor end, int read) {
 
-    public SearchPage(List<FoundMessage> messages, @Nullable MessagePosition end, int read) {
-        this(messages, end, read, false);
-    }
-
-    /** Returns the position to continue from if the caller uses the page only up to the given message. */
-    public MessagePosition endAt(FoundMessage last) {
-        return isById ? Queued.afterId(last.position().id()) : last.position();
+    /** Returns where to continue if the caller uses the page only up to the given message. */
+    public SearchCursor endAt(FoundMessage last) {
+        return new SearchCursor(pass, last.position());
     }
 }

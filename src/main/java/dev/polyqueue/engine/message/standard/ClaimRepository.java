@@ -25,6 +25,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -78,7 +80,7 @@ class ClaimRepository {
               CROSS JOIN LATERAL (
                 SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
                        coalesce(${bytesOf(delivery)}, ${payloadBytes}) AS bytes, message_group_hash,
-                       receive_count, attempts
+                       receive_count, attempts, change_id IS NOT NULL AS has_moved
                 FROM delivery
                 WHERE ${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
                   AND bucket = (:bucket::int4[])[scan]
@@ -178,6 +180,7 @@ class ClaimRepository {
      * @param bytes the size of its body and attributes
      * @param messageGroupHash see {@link NewDelivery}
      * @param receiveCount includes the receives from the queue that it was dead-lettered from
+     * @param hasMoved whether a receive, even one that was taken back, or a release has moved it in this queue
      */
     record LockedDelivery(
             DeliveryKey key,
@@ -186,7 +189,8 @@ class ClaimRepository {
             long bytes,
             long messageGroupHash,
             int receiveCount,
-            Attempts attempts) {
+            Attempts attempts,
+            boolean hasMoved) {
 
         static LockedDelivery read(ClaimRequest request, ResultSet row) throws SQLException {
             DeliveryKey key = new DeliveryKey(
@@ -203,7 +207,8 @@ class ClaimRepository {
                     row.getLong("bytes"),
                     row.getLong("message_group_hash"),
                     row.getInt("receive_count"),
-                    Attempts.stored(row.getBytes("attempts")));
+                    Attempts.stored(row.getBytes("attempts")),
+                    row.getBoolean("has_moved"));
         }
 
         boolean hasMessageGroup() {
@@ -274,6 +279,10 @@ class ClaimRepository {
     Map<DeliveryId, Claimed> claim(List<SelectedDelivery> all) {
         Map<DeliveryId, Claimed> claimed = new HashMap<>();
         List<DeliveryKey> receivedAgain = new ArrayList<>();
+        Set<DeliveryId> movedBefore = all.stream()
+                .filter(selected -> selected.row().hasMoved())
+                .map(selected -> selected.key().deliveryId())
+                .collect(Collectors.toSet());
         long changeId = RowVersion.newChangeId();
         for (QueuePartition<SelectedDelivery> part :
                 distribution.split(all, selected -> selected.key().queueId())) {
@@ -297,8 +306,9 @@ class ClaimRepository {
                                 row.id(),
                                 row.receiveCount());
                         claimed.put(key.deliveryId(), new Claimed(row, changeId));
-                        // A dead letter has a recorded address, even if MNS has made it a new message.
-                        if (row.receiveCount() > 1 || row.source() != null) {
+                        // A dead letter has a recorded address, even if MNS has made it a new message. A search relies
+                        // on a recorded position to stay current
+                        if (row.receiveCount() > 1 || row.source() != null || movedBefore.contains(key.deliveryId())) {
                             receivedAgain.add(key);
                         }
                     });

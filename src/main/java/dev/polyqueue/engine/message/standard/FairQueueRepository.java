@@ -93,7 +93,8 @@ class FairQueueRepository {
               ORDER BY candidate.visible_at, candidate.id) AS next
             CROSS JOIN LATERAL (
               SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
-                     ${bytesOf(delivery)} AS bytes, message_group_hash, receive_count, attempts
+                     ${bytesOf(delivery)} AS bytes, message_group_hash, receive_count, attempts,
+                     change_id IS NOT NULL AS has_moved
               FROM delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
                 AND visible_at = next.visible_at AND id = next.id AND ${bytesOf(delivery)} <= :maxMessageBytes

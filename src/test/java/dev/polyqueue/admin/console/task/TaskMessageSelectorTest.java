@@ -15,6 +15,8 @@ import dev.polyqueue.engine.message.search.MessageScanService;
 import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.security.ConsoleUser;
+import dev.polyqueue.security.keys.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +33,8 @@ class TaskMessageSelectorTest {
     private final TaskMessageSelector selector = new TaskMessageSelector(
             tasks, scanner, mock(), new DatabaseTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO), running::add);
 
-    private void select() {
-        selector.recordSelection(() -> task, mock(), mock(), all);
+    private void select(Role role) {
+        selector.recordSelection(() -> task, mock(), mock(), all, new ConsoleUser("ada", role));
     }
 
     private void delete() {
@@ -40,21 +42,23 @@ class TaskMessageSelectorTest {
     }
 
     @Test
-    void selectionsLeaveTurnsForTasks() {
-        select();
-        select();
-        assertThatThrownBy(this::select).isInstanceOf(OverloadedException.class);
+    void viewersHaveTheirOwnTurns() {
+        select(Role.VIEWER);
+        select(Role.VIEWER);
+        assertThatThrownBy(() -> select(Role.VIEWER)).isInstanceOf(OverloadedException.class);
+        select(Role.OPERATOR);
+        select(Role.OPERATOR);
         delete();
         delete();
         assertThatThrownBy(this::delete).isInstanceOf(OverloadedException.class);
 
         running.removeFirst().run();
+        assertThatThrownBy(this::delete).isInstanceOf(OverloadedException.class);
+        select(Role.VIEWER);
+        running.remove(1).run();
         delete();
-        assertThatThrownBy(this::select).isInstanceOf(OverloadedException.class);
-        running.removeLast().run();
-        select();
 
-        assertThat(running).hasSize(4);
+        assertThat(running).hasSize(6);
     }
 
     @Test
@@ -63,7 +67,7 @@ class TaskMessageSelectorTest {
         when(task.queue()).thenReturn(queue);
         when(scanner.scan(any(), any(), any(), any(), any())).thenThrow(new ScanAbortedException("Too slow"));
 
-        select();
+        select(Role.VIEWER);
         running.getFirst().run();
 
         verify(tasks).fail(task, "Too slow");

@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
+import dev.polyqueue.engine.message.search.SearchCursor.Pass;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +25,9 @@ class MessageScanServiceTest {
     private boolean scanTwoSteps(MessageState state, Duration limit) {
         MessageSearchService search = mock();
         when(search.next(any(), any(), any(), any(), anyInt(), anyLong()))
-                .thenReturn(new SearchPage(List.of(), Queued.afterId(1), 1))
-                .thenReturn(new SearchPage(List.of(), null, 0));
+                .thenReturn(new SearchPage(
+                        List.of(), Pass.BY_ID, new SearchCursor(Pass.BY_ID, Queued.standard(0, 1, 1)), 1))
+                .thenReturn(new SearchPage(List.of(), Pass.BY_ID, null, 0));
         SearchCriteria criteria = mock();
         when(criteria.state()).thenReturn(state);
         return new MessageScanService(search, mock(), disk, mock())

@@ -123,7 +123,7 @@ class FairOrderTest {
         int bucket = group == NONE ? Buckets.DEFAULT : Buckets.GROUPED;
         for (int i = 0; i < messages; i++) {
             visible.add(new LockedDelivery(
-                    new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group, 0, Attempts.NONE));
+                    new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group, 0, Attempts.NONE, false));
         }
     }
 
