@@ -172,7 +172,7 @@ class SmallDiskIT {
         try (OutputStream out = Files.newOutputStream(filler)) {
             await().atMost(PATIENCE)
                     .until(() -> Clients.gauge(server.url(), "polyqueue_archive_limit_bytes") > 50 << 20);
-            for (int i = 0; i < 500; i++) {
+            for (int i = 0; i < 1_000; i++) {
                 List<SendMessageBatchRequestEntry> batch = Stream.generate(
                                 () -> UUID.randomUUID().toString())
                         .limit(10)
