@@ -119,6 +119,13 @@ groups:
         annotations:
           summary: '{{ $value | humanize }} messages in queue {{ $labels.queue_name }} expired before they were processed'
 
+      - alert: PolyqueueArchiveShortened
+        expr: max(polyqueue_archive_shortened) > 0
+        keep_firing_for: 2m # across a restart, which leaves a gap in the gauge
+        labels: {severity: warning}
+        annotations:
+          summary: 'Archives that are shorter than their period, for lack of room: {{ $value }}'
+
       - alert: PolyqueuePushesDropped
         expr: sum by (api, account, region, topic) (increase(polyqueue_topic_pushes_total{outcome="dropped"}[10m])) > 0
         labels: {severity: warning}

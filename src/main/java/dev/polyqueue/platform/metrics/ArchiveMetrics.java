@@ -37,6 +37,9 @@ final class ArchiveMetrics implements MeterBinder {
                 .description("size limit for all archives, which is lowered when the disk runs short")
                 .baseUnit(BaseUnits.BYTES)
                 .register(registry);
+        Gauge.builder("polyqueue.archive.shortened", () -> archives.totals().shortened())
+                .description("archives that lack messages from their period, because there was no room for them")
+                .register(registry);
         Gauge.builder("polyqueue.archive.suspended", () -> policy.isSuspended() ? 1 : 0)
                 .description("1 if the disk has no space for archiving messages, otherwise 0")
                 .register(registry);

@@ -14,7 +14,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param period how long queues without their own {@code archive} keep deleted and expired messages, such as
  *     {@code 7d}. By default, they keep none
- * @param maxSize the size limit for all archives together. Beyond it, the oldest messages are deleted first
+ * @param maxSize the size limit for all archives together. Beyond it, the largest lose their oldest messages
  */
 @ConfigurationProperties("polyqueue.archive")
 public record ArchiveSettings(

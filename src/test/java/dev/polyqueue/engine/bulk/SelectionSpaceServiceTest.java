@@ -34,7 +34,7 @@ class SelectionSpaceServiceTest {
         SelectedMessageRepository selected = mock();
         when(selected.fileBytes()).thenReturn(used);
         ArchiveService archives = mock();
-        when(archives.totals()).thenReturn(new ArchiveService.Totals(archived, archived, 1));
+        when(archives.totals()).thenReturn(new ArchiveService.Totals(archived, archived, 1, 0));
         DiskSpace disk = mock();
         when(disk.roomForSelections(anyLong())).thenReturn(300L);
         when(disk.spare()).thenReturn(spare);

@@ -46,12 +46,12 @@ record ArchiveView(@Nullable String setting, long period, boolean suspended, Map
 
         private static GroupArchive of(ArchiveUsage usage, long now) {
             long keptAfter = now - usage.period();
-            boolean hasGap = usage.droppedUntil() > keptAfter;
+            boolean hasGap = usage.lacksDropped(now);
             return new GroupArchive(
                     usage.messages(),
                     usage.bytes(),
                     Duration.ofMillis(usage.period()).toSeconds(),
-                    usage.evictedUntil() > keptAfter ? Instant.ofEpochMilli(usage.evictedUntil()) : null,
+                    usage.lacksEvicted(now) ? Instant.ofEpochMilli(usage.evictedUntil()) : null,
                     hasGap ? Instant.ofEpochMilli(Math.max(usage.droppedFrom(), keptAfter)) : null,
                     hasGap ? Instant.ofEpochMilli(usage.droppedUntil()) : null);
         }

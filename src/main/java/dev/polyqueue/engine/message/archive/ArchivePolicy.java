@@ -81,6 +81,8 @@ public final class ArchivePolicy {
                 group.id(),
                 group.archiveId(),
                 queue.account(),
+                queue.key().name(),
+                group.name(),
                 queue.settings().retention().toMillis(),
                 queue.modifiedAt(),
                 periodOf(queue).toMillis());

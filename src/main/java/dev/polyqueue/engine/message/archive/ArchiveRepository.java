@@ -29,14 +29,15 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class ArchiveRepository {
 
-    static final int MAX_PER_STEP = 2_000;
+    private static final int MAX_PER_STEP = 2_000;
 
     /** A step ends with the message that reaches this size. */
     private static final long MAX_STEP_BYTES = 16 << 20;
 
     private static final String ARCHIVES = """
             SELECT queue.id AS queue_id, consumer_group_id, coalesce(archive_id, consumer_group_id) AS archive_id,
-                   account, retention_ms, coalesce(archive_ms, :defaultPeriod) AS period,
+                   account, queue.name AS queue_name, consumer_group.name AS group_name, retention_ms,
+                   coalesce(archive_ms, :defaultPeriod) AS period,
                    (extract(epoch FROM queue.modified_at) * 1000)::int8 AS modified_at
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
             """;
@@ -178,6 +179,8 @@ public class ArchiveRepository {
                         row.getInt("consumer_group_id"),
                         row.getInt("archive_id"),
                         row.getString("account"),
+                        row.getString("queue_name"),
+                        row.getString("group_name"),
                         row.getLong("retention_ms"),
                         row.getLong("modified_at"),
                         row.getLong("period")))
@@ -249,17 +252,17 @@ public class ArchiveRepository {
     }
 
     /** The oldest messages of a shard's archives, the oldest first. */
-    <R> List<StoredMessage> oldest(Shard<R> shard, ToIntFunction<R> archiveId, ToLongFunction<R> finishedUntil) {
+    private <R> List<StoredMessage> oldest(Shard<R> shard, ToIntFunction<R> archiveId, ToLongFunction<R> finishedUntil, long limit) {
         return shard.sql(jdbc, OLDEST)
                 .param("archiveId", ints(shard.rows(), archiveId))
                 .param("until", longs(shard.rows(), finishedUntil))
-                .param("limit", MAX_PER_STEP)
+                .param("limit", (int) Math.min(limit, MAX_PER_STEP))
                 .query(StoredMessage::read)
                 .list();
     }
 
     /** The first messages, up to the one that reaches the given size, or a step's. */
-    static List<StoredMessage> first(List<StoredMessage> messages, long wantedBytes) {
+    private static List<StoredMessage> first(List<StoredMessage> messages, long wantedBytes) {
         int count = 0;
         for (long bytes = 0; count < messages.size() && bytes < Math.min(wantedBytes, MAX_STEP_BYTES); count++) {
             bytes += messages.get(count).bytes();
@@ -281,7 +284,8 @@ public class ArchiveRepository {
         List<StoredMessage> expired = oldest(
                 shard,
                 each -> each.archive().id(),
-                each -> now.applyAsLong(each.archive().account()) - each.usage().period());
+                each -> now.applyAsLong(each.archive().account()) - each.usage().period(),
+                MAX_PER_STEP);
         return delete(first(expired, Long.MAX_VALUE), false);
     }
 
@@ -298,8 +302,14 @@ public class ArchiveRepository {
         return deleted;
     }
 
+    /** Deletes the oldest messages of a shard's archives, up to the one that frees the bytes, or for one step. */
+    List<StoredMessage> evict(Shard<Archive> shard, long bytes) {
+        long mostMessages = Math.ceilDiv(bytes, ArchiveSql.ROW_BYTES);
+        return delete(first(oldest(shard, Archive::id, _ -> Long.MAX_VALUE, mostMessages), bytes), true);
+    }
+
     /** @param evicted whether the messages are deleted to make room */
-    List<StoredMessage> delete(List<StoredMessage> messages, boolean evicted) {
+    private List<StoredMessage> delete(List<StoredMessage> messages, boolean evicted) {
         List<StoredMessage> deleted = new ArrayList<>();
         for (List<StoredMessage> some : messages.stream()
                 .collect(Collectors.groupingBy(StoredMessage::archiveId, TreeMap::new, Collectors.toList()))
@@ -343,7 +353,7 @@ public class ArchiveRepository {
             archives(jdbc.sql(OF_QUEUE).param("queueId", queueId)).forEach(live -> orphans.remove(live.id()));
         }
         for (int archiveId : orphans) {
-            List<StoredMessage> left = oldest(Shard.of(queueId, List.of(archiveId)), id -> id, _ -> Long.MAX_VALUE);
+            List<StoredMessage> left = oldest(Shard.of(queueId, List.of(archiveId)), id -> id, _ -> Long.MAX_VALUE, MAX_PER_STEP);
             if (!left.isEmpty()) {
                 delete(first(left, Long.MAX_VALUE), false);
                 return left.size();

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.archive;
 
+import java.util.ArrayList;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.archive.ArchiveGapRecorder.Gap;
 import dev.polyqueue.engine.message.archive.ArchiveRepository.StoredMessage;
@@ -42,8 +44,9 @@ public class ArchiveService {
      * All archives together, as this server last measured them.
      *
      * @param limit the size limit, which is lower than the setting if the disk is short
+     * @param shortened the number of archives that lack messages from their period, for want of room
      */
-    public record Totals(long messages, long bytes, long limit) {}
+    public record Totals(long messages, long bytes, long limit, long shortened) {}
 
     private final ArchiveRepository repository;
     private final ArchivePolicy policy;
@@ -55,6 +58,7 @@ public class ArchiveService {
     private final ClockGuard clockGuard;
 
     private final LongAdder evicted = new LongAdder();
+    private final LogRateLimiter evictionLog = LogRateLimiter.oncePer(Duration.ofHours(1));
     private volatile Totals totals;
 
     ArchiveService(
@@ -73,7 +77,7 @@ public class ArchiveService {
         this.transactions = transactions;
         this.clocks = clocks;
         this.clockGuard = clockGuard;
-        this.totals = new Totals(0, 0, policy.maxBytes());
+        this.totals = new Totals(0, 0, policy.maxBytes(), 0);
     }
 
     public Totals totals() {
@@ -103,8 +107,8 @@ public class ArchiveService {
     }
 
     /**
-     * Deletes some messages whose period is over, and then the oldest ones beyond the size limit. Returns 0 once it has
-     * caught up, because a busy archive always has a few more.
+     * Deletes some messages whose period is over, and then some beyond the size limit. Returns 0 once it has caught
+     * up, because a busy archive always has a few more.
      */
     private int trim() {
         // The time is read before the settings, so a period that was raised by then is respected
@@ -117,7 +121,7 @@ public class ArchiveService {
                     times);
             List<StoredMessage> last = ArchiveRepository.fillsStep(expired)
                     ? expired
-                    : evict(used, totals.bytes() - ArchiveRepository.bytes(expired) - totals.limit());
+                    : evict(sizesWithout(expired, used));
             return ArchiveRepository.fillsStep(last) ? last.size() : 0;
         });
     }
@@ -136,8 +140,14 @@ public class ArchiveService {
                 .values();
         long bytes = used.stream().mapToLong(each -> each.usage().bytes()).sum();
         totals = new Totals(
-                used.stream().mapToLong(each -> each.usage().messages()).sum(), bytes, limit(bytes));
+                used.stream().mapToLong(each -> each.usage().messages()).sum(), bytes, limit(bytes),
+ used.stream().filter(this::isShortened).count());
         return used.stream().filter(each -> each.usage().messages() > 0).toList();
+    }
+
+    private boolean isShortened(UsedArchive used) {
+        long now = clocks.now(used.archive().account());
+        return used.usage().lacksEvicted(now) || used.usage().lacksDropped(now);
     }
 
     /** The archives get half of the space that the disk could give them, because deleted rows take space too. */
@@ -167,26 +177,46 @@ public class ArchiveService {
                 .values();
     }
 
-    private List<StoredMessage> evict(List<UsedArchive> used, long excessBytes) {
-        if (excessBytes <= 0) {
-            return List.of();
+    private static Map<Archive, Long> sizesWithout(List<StoredMessage> deleted, List<UsedArchive> used) {
+        Map<Integer, Long> freed = deleted.stream()
+                .collect(Collectors.groupingBy(StoredMessage::archiveId, Collectors.summingLong(StoredMessage::bytes)));
+        return used.stream()
+                .collect(Collectors.toMap(
+                        UsedArchive::archive,
+                        each -> each.usage().bytes() - freed.getOrDefault(each.archive().id(), 0L)));
+    }
+
+    private List<StoredMessage> evict(Map<Archive, Long> sizes) {
+        Map<Archive, Long> plan = EvictionPlan.of(sizes, totals.limit());
+        long excess = plan.values().stream().mapToLong(Long::longValue).sum();
+        List<StoredMessage> deleted = new ArrayList<>();
+        for (Map.Entry<Archive, Long> share : plan.entrySet()) {
+            if (excess <= 0 || ArchiveRepository.fillsStep(deleted)) {
+                break;
+            }
+            long wanted = Math.min(share.getValue(), excess);
+            List<StoredMessage> some = evict(share.getKey(), wanted);
+            excess -= Math.max(wanted, ArchiveRepository.bytes(some)); // another server may have been first
+            deleted.addAll(some);
         }
-        List<StoredMessage> oldest = shards
-                .maintain(
-                        used,
-                        UsedArchive::queueId,
-                        shard -> repository.oldest(shard, each -> each.archive().id(), _ -> Long.MAX_VALUE))
-                .values()
-                .stream()
-                .sorted(Comparator.comparingLong(message -> message.key().finishedAt()))
-                .limit(ArchiveRepository.MAX_PER_STEP) // beyond that, a shard may have more than it has returned
-                .toList();
+        return deleted;
+    }
+
+    private List<StoredMessage> evict(Archive archive, long bytes) {
         List<StoredMessage> deleted = shards.maintain(
-                        ArchiveRepository.first(oldest, excessBytes),
-                        StoredMessage::queueId,
-                        shard -> repository.delete(shard.rows(), true))
+                        List.of(archive), Archive::queueId, shard -> repository.evict(shard, bytes))
                 .values();
         evicted.add(deleted.size());
+        if (!deleted.isEmpty() && evictionLog.tryAcquire(archive.id())) {
+            log.warn(
+                    "The archives have reached their limit of {} MB, so the oldest messages are deleted early from"
+                            + " that of queue {} (account {}, group {}). Raise POLYQUEUE_ARCHIVE_MAX_SIZE, free up disk"
+                            + " space, or shorten the queue's archive",
+                    totals.limit() >> 20,
+                    archive.queueName(),
+                    archive.account(),
+                    archive.groupName());
+        }
         return deleted;
     }
 

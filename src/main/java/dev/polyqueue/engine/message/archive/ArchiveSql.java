@@ -12,7 +12,7 @@ import org.springframework.util.Assert;
 public final class ArchiveSql {
 
     /** Roughly what PostgreSQL stores for an archived message besides its content, including the index entry. */
-    private static final int ROW_BYTES = 200;
+    static final int ROW_BYTES = 200;
 
     /**
      * An expired message has finished when its removal was due, however late that runs, but not before the queue got

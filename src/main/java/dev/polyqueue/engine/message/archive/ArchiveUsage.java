@@ -15,6 +15,16 @@ public record ArchiveUsage(
         return new ArchiveUsage(-messages, -bytes, 0, evictedUntil, 0, 0);
     }
 
+    /** Whether messages were deleted early that it would still keep at this time. */
+    public boolean lacksEvicted(long now) {
+        return evictedUntil > Math.max(0, now - period);
+    }
+
+    /** Whether a full disk kept messages out that it would still keep at this time. */
+    public boolean lacksDropped(long now) {
+        return droppedUntil > Math.max(0, now - period);
+    }
+
     /** The usage under a queue's current period, which is 0 if its archive is off. */
     ArchiveUsage under(long currentPeriod) {
         return currentPeriod == 0
