@@ -1042,7 +1042,7 @@ paths:
       - Messages
       summary: Lists or searches messages without receiving them
       description: |-
-        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields. `except` leaves out messages by their IDs, separated by commas.
+        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields. `except` leaves out messages and their replays by their IDs, separated by commas.
 
         `state=archived` selects the archive instead, sorted by when the messages finished. There, `finishedAfter` and `finishedBefore` limit the search to a period, which also makes it quicker, and `outcome` is `deleted`, `expired` or `removed`.
 
@@ -1667,7 +1667,7 @@ paths:
       description: |-
         Selects those that match now, like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or delete them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
 
-        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one. It is skipped while a replay of it is still in the queue. Messages that were removed in the console need `outcome=removed`.
+        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one, and are excepted and deleted together. It is skipped while a replay of it is in the queue or its dead letters, or a later one waits in its FIFO group. If it or its latest replay was removed in the console, it needs `outcome=removed`.
       operationId: createTask
       parameters:
       - name: queue
@@ -3578,7 +3578,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or that have a replay still in the queue"
+          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, that have a replay in the queue or its dead letters, whose latest replay was removed, or that would break a FIFO group's order"
         withoutSource:
           type: integer
           format: int64
@@ -5756,7 +5756,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, or that have a replay still in the queue"
+          description: "Messages that were skipped because they were received, deleted or moved after being selected, or because they are too large for this server. A replay also skips those that another has sent since, that have a replay in the queue or its dead letters, whose latest replay was removed, or that would break a FIFO group's order"
         withoutSource:
           type: integer
           format: int64

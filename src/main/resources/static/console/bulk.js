@@ -58,7 +58,7 @@ export const actionName = (action) => ACTIONS[action].name;
 export function outcome(action, { done, changed, withoutSource }, isArchived = false) {
   const reason =
     action === 'replay'
-      ? 'had been replayed already, or had left the archive'
+      ? 'had been replayed already or removed, would have broken a FIFO order, or had left the archive'
       : isArchived
         ? 'had already left the archive'
         : 'consumers had received, or that had been moved or deleted';
@@ -203,7 +203,8 @@ function skipped(action, number, queue, criteria, wasSelected) {
   }
   const reasons = isArchive(criteria)
     ? [
-        action === 'replay' && 'an earlier replay is still in the queue',
+        action === 'replay' && 'an earlier replay is still in the queue, is a dead letter or was removed in the console',
+        action === 'replay' && queue.fifo && `a later replay is waiting in the same ${groupWords(queue.api).one}`,
         wasSelected && `${they} ${have} left the archive`,
       ]
     : [

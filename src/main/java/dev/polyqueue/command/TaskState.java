@@ -64,7 +64,7 @@ record TaskState(JsonNode json) {
     /** What the count {@code changed} means for this task. */
     String reasonToSkip() {
         if (action().equals("replay")) {
-            return "replayed already, or no longer in the archive";
+            return "replayed already, deleted by an operator, behind a later FIFO replay, or no longer in the archive";
         }
         return json.path("archived").asBoolean()
                 ? "no longer in the archive"

@@ -256,6 +256,17 @@ class PlansIT {
                     List.of("archived_message_pkey", "archive_id = ROW(finished_at, id) > finished_at <")),
             Map.entry("ArchiveRepository.OLDEST", List.of("archived_message_pkey", "archive_id = finished_at <=")),
             Map.entry("ArchiveRepository.DELETE", List.of("archived_message_pkey", "archive_id = finished_at = id =")),
+            Map.entry("ArchiveOriginRepository.COPIES", List.of("archived_message_origin", "archive_id split_part")),
+            Map.entry("ArchiveOriginRepository.ORIGINS", List.of("archived_message_replayed", "archive_id id =")),
+            Map.entry("ArchiveOriginRepository.MARK_REMOVED", List.of("archived_message_replayed", "archive_id id =")),
+            Map.entry(
+                    "ReplayRepository.OVERTAKEN", List.of("replay_record_group", "consumer_group_id message_group =")),
+            Map.entry(
+                    "QueuedReplayRepository.REPLAYS",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "QueuedReplayRepository.FIFO_REPLAYS",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
     /**

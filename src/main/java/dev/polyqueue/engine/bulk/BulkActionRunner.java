@@ -1,15 +1,15 @@
 package dev.polyqueue.engine.bulk;
 
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.message.archive.ArchiveKey;
 import dev.polyqueue.engine.message.archive.ArchiveOutcome;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
-import dev.polyqueue.engine.message.archive.ArchiveRepository;
 import dev.polyqueue.engine.message.archive.Archiving;
+import dev.polyqueue.engine.message.archive.QueuedReplayRepository.QueuedReplay;
 import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessagePosition.Archived;
@@ -38,7 +38,9 @@ class BulkActionRunner {
     private final SelectedMessageRepository selected;
     private final SelectedMessageLocker locker;
     private final MessageTransfer transfer;
-    private final ArchiveRepository archives;
+    private final ArchiveEraser eraser;
+    private final ReplayPolicy replayPolicy;
+    private final MemoryBudget budget;
     private final ArchivePolicy policy;
     private final MessageReplayer replayer;
     private final ReplayRecordRepository replays;
@@ -49,7 +51,9 @@ class BulkActionRunner {
             SelectedMessageRepository selected,
             SelectedMessageLocker locker,
             MessageTransfer transfer,
-            ArchiveRepository archives,
+            ArchiveEraser eraser,
+            ReplayPolicy replayPolicy,
+            MemoryBudget budget,
             ArchivePolicy policy,
             MessageReplayer replayer,
             ReplayRecordRepository replays,
@@ -58,12 +62,19 @@ class BulkActionRunner {
         this.selected = selected;
         this.locker = locker;
         this.transfer = transfer;
-        this.archives = archives;
+        this.eraser = eraser;
+        this.replayPolicy = replayPolicy;
+        this.budget = budget;
         this.policy = policy;
         this.replayer = replayer;
         this.replays = replays;
         this.commitOrder = commitOrder;
         this.observer = observer;
+    }
+
+    /** The memory for one request, or for one step of a task. */
+    ActionMemory newMemory() {
+        return new ActionMemory(budget);
     }
 
     /**
@@ -72,7 +83,12 @@ class BulkActionRunner {
      *
      * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
      */
-    BulkStep apply(BulkOperation operation, List<MessagePosition> messages, long now, StepContext context) {
+    BulkStep apply(
+            BulkOperation operation,
+            List<MessagePosition> messages,
+            long now,
+            StepContext context,
+            ActionMemory memory) {
         Queue queue = operation.queue();
         boolean inDeadLetterGroup = operation.consumerGroup().isDeadLetterGroup();
         DestinationResolver destinations =
@@ -80,18 +96,14 @@ class BulkActionRunner {
         BulkStep step = switch (operation.action()) {
             case SELECT -> throw new IllegalArgumentException("A selection has no action");
             case DELETE -> delete(operation, Queued.all(messages), now);
-            case DELETE_ARCHIVED -> {
-                List<ArchiveKey> keys =
-                        Archived.all(messages).stream().map(Archived::key).toList();
-                yield step(messages, messages, archives.delete(queue, operation.consumerGroup(), keys));
-            }
-            case REPLAY -> replayer.replay(operation, Archived.all(messages));
+            case DELETE_ARCHIVED -> step(messages, messages, eraser.erase(operation, Archived.all(messages)));
+            case REPLAY -> replayer.replay(operation, Archived.all(messages), memory);
             case RELEASE -> release(operation, Queued.all(messages), now);
             case REDRIVE -> {
                 List<Queued> queued = Queued.all(messages);
                 yield inDeadLetterGroup && !queue.isFifo()
                         ? returnToConsumerGroup(operation, queued, now)
-                        : redrive(operation, queued, locker.lock(operation, queued, now), destinations, now);
+                        : redrive(operation, queued, locker.lock(operation, queued, now), destinations, now, memory);
             }
         };
         if (!step.done().isEmpty()) {
@@ -110,10 +122,11 @@ class BulkActionRunner {
                 policy.archiving(ArchiveOutcome.REMOVED, operation.queue(), operation.consumerGroup(), now);
         List<Queued> some = messages.subList(0, archiving.maxMessages(messages.size()));
         List<Queued> locked = inOrder(some, locker.lock(operation, some, now));
-        return step(
-                some,
-                locked,
-                selected.delete(operation.queue(), operation.consumerGroup().id(), locked, archiving, now));
+        List<QueuedReplay> replayed = replayPolicy.replaysAmong(operation, locked);
+        Set<Long> deleted =
+                selected.delete(operation.queue(), operation.consumerGroup().id(), locked, archiving, now);
+        replayPolicy.recordRemoval(operation, replayed);
+        return step(some, locked, deleted);
     }
 
     private BulkStep release(BulkOperation operation, List<Queued> messages, long now) {
@@ -175,7 +188,8 @@ class BulkActionRunner {
             List<Queued> messages,
             Map<Long, Queued> locked,
             DestinationResolver destinations,
-            long now) {
+            long now,
+            ActionMemory memory) {
         Queue queue = operation.queue();
         ConsumerGroup from = operation.consumerGroup();
         List<Queued> current = inOrder(messages, locked);
@@ -191,10 +205,11 @@ class BulkActionRunner {
             }
         }
         if (bytes > transfer.maxStepBytes() && messages.size() > 1) {
-            return redrive(operation, messages.subList(0, messages.size() / 2), locked, destinations, now);
+            return redrive(operation, messages.subList(0, messages.size() / 2), locked, destinations, now, memory);
         }
         movable.sort(Comparator.comparingLong(message -> message.key().id()));
-        List<Moved> moved = transfer.move(queue, from, movable, destinations, now);
+        memory.require(bytes);
+        List<Moved> moved = transfer.moveReserved(queue, from, movable, destinations, now);
         Set<Long> done = moved.stream().map(Moved::id).collect(Collectors.toSet());
         return new BulkStep(
                 current.stream().filter(message -> done.contains(message.id())).toList(),

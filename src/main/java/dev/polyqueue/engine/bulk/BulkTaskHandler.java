@@ -66,9 +66,12 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
         int limit = (int) Math.min(MAX_PER_STEP, allowance);
         long remaining = task.selected() - task.result().total();
         List<MessagePosition> next = selected.next(task.id(), task.action().isOnArchive(), remaining, limit);
-        BulkResult result = actionRunner.apply(operation, next, now, context).result();
-        entity.advance(result, serviceTime());
-        return result.total() > 0;
+        try (ActionMemory memory = actionRunner.newMemory()) {
+            BulkResult result =
+                    actionRunner.apply(operation, next, now, context, memory).result();
+            entity.advance(result, serviceTime());
+            return result.total() > 0;
+        }
     }
 
     private Instant serviceTime() {

@@ -46,7 +46,7 @@ public class BulkTaskService {
     private final BulkTaskRepository repository;
     private final SelectedMessageRepository selected;
     private final BulkActionRunner actionRunner;
-    private final ReplayRepository replays;
+    private final ReplayPolicy replays;
     private final TaskRunner runner;
     private final QueueCache queues;
     private final ClockRegistry clocks;
@@ -56,7 +56,7 @@ public class BulkTaskService {
             BulkTaskRepository repository,
             SelectedMessageRepository selected,
             BulkActionRunner actionRunner,
-            ReplayRepository replays,
+            ReplayPolicy replays,
             TaskRunner runner,
             QueueCache queues,
             ClockRegistry clocks,
@@ -84,6 +84,18 @@ public class BulkTaskService {
             BulkAction action,
             List<MessagePosition> messages,
             boolean evenIfReceived) {
+        try (ActionMemory memory = actionRunner.newMemory()) {
+            return applyInSteps(queue, consumerGroup, action, messages, evenIfReceived, memory);
+        }
+    }
+
+    private BulkResult applyInSteps(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            BulkAction action,
+            List<MessagePosition> messages,
+            boolean evenIfReceived,
+            ActionMemory memory) {
         Queue current = queue;
         BulkResult result = BulkResult.NOTHING;
         long requestedAt = clocks.service().now();
@@ -92,8 +104,9 @@ public class BulkTaskService {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
             BulkOperation operation = new BulkOperation(current, consumerGroup, action, requestedAt, evenIfReceived);
             Optional<BulkStep> step = runner.tryStep(
-                    context -> actionRunner.apply(operation, next, clocks.now(queue.account()), context));
+                    context -> actionRunner.apply(operation, next, clocks.now(queue.account()), context, memory));
             if (step.isPresent()) {
+                memory.committed(step.get().result());
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {
                 throw new StoreUnavailableException(
@@ -176,23 +189,26 @@ public class BulkTaskService {
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
             long before = entity.select(messages.size(), skipped, now());
             if (!messages.isEmpty()) {
-                selected.add(
-                        task.id(),
-                        before,
-                        task.action() == BulkAction.REPLAY ? markWaiting(task, Archived.all(messages)) : messages);
+                selected.add(task.id(), before, messages);
             }
         });
     }
 
-    /** The replay itself checks again. This check only makes the count right, which the user sees first. */
-    private List<Archived> markWaiting(BulkTask task, List<Archived> messages) {
-        Set<Long> waiting = BulkOperation.of(task, queues)
-                .map(operation -> replays.alreadyReplayed(operation, messages))
+    /**
+     * Marks the messages that a replay will skip, before they are selected. The replay checks again what can change
+     * meanwhile, but the user sees this count first.
+     *
+     * @param evenIfRemoved whether to replay messages whose latest replay an operator has removed
+     */
+    @Transactional
+    public List<MessagePosition> markLeftOut(BulkTask replay, List<MessagePosition> messages, boolean evenIfRemoved) {
+        List<Archived> archived = Archived.all(messages);
+        Set<Long> leftOut = BulkOperation.of(replay, queues)
+                .map(operation -> replays.leftOut(operation, archived, evenIfRemoved))
                 .orElse(Set.of());
-        return messages.stream()
-                .map(message -> waiting.contains(message.originId())
-                        ? SelectedMessageRepository.stillWaiting(message)
-                        : message)
+        return archived.stream()
+                .<MessagePosition>map(message ->
+                        leftOut.contains(message.originId()) ? SelectedMessageRepository.leftOut(message) : message)
                 .toList();
     }
 
@@ -200,8 +216,9 @@ public class BulkTaskService {
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public void selected(BulkTask task) {
         change(task.id(), Set.of(Status.SELECTING), entity -> {
-            if (task.action() == BulkAction.REPLAY) {
-                SelectedMessageRepository.Sorted sorted = selected.sortForReplay(task.id());
+            if (task.action() == BulkAction.REPLAY
+                    || (task.action() == BulkAction.DELETE_ARCHIVED && selected.hasReplays(task.id()))) {
+                SelectedMessageRepository.Sorted sorted = selected.sortByOrigin(task.id());
                 entity.recount(sorted.selected(), sorted.skipped());
             }
             entity.enter(Status.SELECTED, now());

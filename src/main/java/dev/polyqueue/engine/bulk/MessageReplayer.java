@@ -2,7 +2,6 @@ package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
@@ -26,6 +25,7 @@ import org.springframework.stereotype.Component;
 class MessageReplayer {
 
     private final ReplayRepository repository;
+    private final ReplayPolicy policy;
     private final StandardMessageProcessor standard;
     private final FifoMessageProcessor fifo;
     private final MessageTransfer transfer;
@@ -37,6 +37,7 @@ class MessageReplayer {
 
     MessageReplayer(
             ReplayRepository repository,
+            ReplayPolicy policy,
             StandardMessageProcessor standard,
             FifoMessageProcessor fifo,
             MessageTransfer transfer,
@@ -46,6 +47,7 @@ class MessageReplayer {
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.repository = repository;
+        this.policy = policy;
         this.standard = standard;
         this.fifo = fifo;
         this.transfer = transfer;
@@ -58,15 +60,14 @@ class MessageReplayer {
 
     /**
      * Replays messages in the given order, but only the first ones if all would be too large for one step. Skips those
-     * that were replayed or deleted since their selection, and those with a replay that is still waiting. A message
-     * and its replays count as one.
+     * that were replayed or deleted since their selection, and those that {@link ReplayPolicy} holds back.
      *
      * @throws dev.polyqueue.engine.QueueChangedException if the queue is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
-    BulkStep replay(BulkOperation operation, List<Archived> messages) {
+    BulkStep replay(BulkOperation operation, List<Archived> messages, ActionMemory reserved) {
         Map<Long, Long> sizes = repository.lock(operation, messages);
-        Set<Long> replayed = new HashSet<>(repository.alreadyReplayed(operation, messages));
+        Set<Long> replayed = new HashSet<>(policy.heldBack(operation, messages));
         sizes.values().removeIf(size -> size > memory.maxMessageBytes());
         List<Archived> chosen = new ArrayList<>();
         long bytes = 0;
@@ -84,10 +85,9 @@ class MessageReplayer {
         }
         if (!chosen.isEmpty()) {
             disk.require(bytes);
-            try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
-                List<RoutedMessage> routed = repository.read(operation, chosen);
-                repository.record(operation, chosen, routed, send(operation.queue(), routed));
-            }
+            reserved.require(bytes);
+            List<RoutedMessage> routed = repository.read(operation, chosen);
+            repository.record(operation, chosen, routed, send(operation.queue(), routed));
         }
         return new BulkStep(chosen, List.of(), new BulkResult(chosen.size(), handled - chosen.size(), 0));
     }

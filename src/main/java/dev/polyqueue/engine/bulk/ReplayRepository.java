@@ -2,6 +2,7 @@ package dev.polyqueue.engine.bulk;
 
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.Attributes;
@@ -16,14 +17,17 @@ import dev.polyqueue.engine.message.archive.ReplayRecordRepository.Replay;
 import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -39,8 +43,9 @@ class ReplayRepository {
             queue_id = :queueId AND archive_id = :archiveId AND archived_message.finished_at = key.finished_at
               AND archived_message.id = key.id AND archived_message.replays = key.replays""");
 
-    /** An archive's replays take turns, because an origin has no row to lock before its first one. */
-    private static final String TAKE_TURN = "SELECT true FROM pg_advisory_xact_lock(7814709, :archiveId::int4)";
+    /** Advisory locks belong to the database, whose other schemas can have the same archive ID. */
+    private static final String TAKE_TURN =
+            "SELECT true FROM pg_advisory_xact_lock(7814709, hashtext(current_schema()) # :archiveId::int4)";
 
     /** Leaves out messages that were replayed since their selection, so two tasks do not both send them. */
     private static final String LOCK = MessageSql.expand("""
@@ -51,15 +56,20 @@ class ReplayRepository {
               LIMIT 1 FOR UPDATE) AS found
             """, SELECTED);
 
-    /** Joins each selected message with the records of its origin's replays, and leaves out those that have none. */
-    private static final Map<String, String> REPLAYS = Map.of("withReplays", MessageSql.expand("""
-            ${selected}
+    private static final String CANDIDATES = MessageSql.expand("""
+            SELECT key.number, found.bucket, found.message_group, found.source FROM ${selected}
             CROSS JOIN LATERAL (
-              SELECT replay_key, message_group, sent_at, recorded_at FROM replay_record
+              SELECT bucket, message_group, source FROM archived_message WHERE ${isSelected} LIMIT 1) AS found
+            """, SELECTED);
+
+    /** Joins each origin with the records of its replays, and leaves out those that have none. */
+    private static final Map<String, String> REPLAYS = Map.of("withReplays", """
+            unnest(:originId::int8[], :bucket::int4[]) AS key(origin_id, bucket)
+            CROSS JOIN LATERAL (
+              SELECT replay_key, message_group, bucket, sent_at, recorded_at FROM replay_record
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND origin_id = key.origin_id
               OFFSET 0) AS replay
-            CROSS JOIN LATERAL (SELECT bucket FROM archived_message WHERE ${isSelected} LIMIT 1) AS original
-            """, SELECTED));
+            """);
 
     /**
      * For a standard queue. Deliveries have no index on their ID, so it looks where the replay was sent to, where it
@@ -74,7 +84,8 @@ class ReplayRepository {
             WHERE replay.recorded_at >= :requestedAt
                OR (SELECT true FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND bucket = original.bucket AND visible_at = replay.sent_at AND id = replay.replay_key
+                     AND bucket = coalesce(replay.bucket, key.bucket) AND visible_at = replay.sent_at
+                     AND id = replay.replay_key
                    LIMIT 1)
                OR (SELECT true FROM delivery
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
@@ -99,6 +110,31 @@ class ReplayRepository {
                    LIMIT 1)
             """, REPLAYS);
 
+    /**
+     * Compares each message with two replays of its message group: the last that is still there, and the last that was
+     * sent, if that was after the request. Replays enter a group in order, so no other one has a later origin.
+     */
+    private static final String OVERTAKEN = MessageSql.expand(
+            """
+            SELECT key.origin_id
+            FROM unnest(:originId::int8[], :sequence::int8[], :messageGroup::text[])
+                 AS key(origin_id, sequence, message_group)
+            WHERE (SELECT ${isLater} FROM ${replaysInGroup}
+                     AND replay_key >= (SELECT sequence FROM ${inGroup} ORDER BY sequence LIMIT 1)
+                     AND (SELECT true FROM ${inGroup} AND sequence = replay.replay_key LIMIT 1)
+                   ORDER BY replay_key DESC LIMIT 1)
+               OR (SELECT ${isLater} AND recorded_at >= :requestedAt FROM ${replaysInGroup}
+                   ORDER BY replay_key DESC LIMIT 1)
+            """,
+            Map.of(
+                    "isLater", "coalesce(replay.origin_sequence > key.sequence, replay.origin_id > key.origin_id)",
+                    "replaysInGroup", """
+            replay_record AS replay
+            WHERE queue_id = :queueId AND consumer_group_id + 0 = :consumerGroupId AND message_group = key.message_group""",
+                    "inGroup", """
+            fifo_delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = key.message_group"""));
+
     private static final String READ = MessageSql.expand("""
             SELECT found.* FROM ${selected}
             CROSS JOIN LATERAL (
@@ -121,6 +157,24 @@ class ReplayRepository {
     /** The system attribute that names a fair queue's message group, of which a delivery has only a hash. */
     private static final String MESSAGE_GROUP = "MessageGroupId";
 
+    private static final RowMapper<Long> ORIGIN = (row, _) -> row.getLong("origin_id");
+
+    /**
+     * An archived message that is as it was selected.
+     *
+     * @param source the name of the queue that it was dead-lettered from, or null
+     */
+    record Candidate(
+            Archived position,
+            int bucket,
+            @Nullable String messageGroup,
+            @Nullable String source) {
+
+        long originId() {
+            return position.originId();
+        }
+    }
+
     private final JdbcClient jdbc;
     private final ReplayRecordRepository records;
 
@@ -129,9 +183,14 @@ class ReplayRepository {
         this.records = records;
     }
 
+    /** An archive's replays and deletions take turns, because an origin has no single row to lock. */
+    void takeTurn(BulkOperation operation) {
+        sql(TAKE_TURN, operation, List.of()).query(Boolean.class).single();
+    }
+
     /** Locks the messages that are as they were selected, and returns their sizes by ID. */
     Map<Long, Long> lock(BulkOperation operation, List<Archived> messages) {
-        sql(TAKE_TURN, operation, List.of()).query(Boolean.class).single();
+        takeTurn(operation);
         Map<Long, Long> sizes = new HashMap<>();
         sql(LOCK, operation, messages).query(row -> {
             sizes.put(row.getLong("id"), row.getLong("size"));
@@ -139,12 +198,35 @@ class ReplayRepository {
         return sizes;
     }
 
-    /** The messages' origins with a replay that is still in the consumer group, or was sent after the request. */
-    Set<Long> alreadyReplayed(BulkOperation operation, List<Archived> messages) {
-        return Set.copyOf(
-                sql(operation.queue().isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, operation, messages)
-                        .query((row, _) -> row.getLong("origin_id"))
-                        .list());
+    List<Candidate> candidates(BulkOperation operation, List<Archived> messages) {
+        return sql(CANDIDATES, operation, messages)
+                .query((row, _) -> new Candidate(
+                        messages.get(row.getInt("number") - 1),
+                        row.getInt("bucket"),
+                        row.getString("message_group"),
+                        row.getString("source")))
+                .list();
+    }
+
+    /** The messages' origins with a replay that is still in a consumer group, or has entered it since the request. */
+    List<Long> alreadyReplayed(Queue queue, ConsumerGroup group, List<Candidate> messages, long requestedAt) {
+        return sql(queue.isFifo() ? ALREADY_REPLAYED_FIFO : ALREADY_REPLAYED, queue, group, requestedAt)
+                .param("originId", longs(messages, Candidate::originId))
+                .param("bucket", ints(messages, Candidate::bucket))
+                .query(ORIGIN)
+                .list();
+    }
+
+    /** The origins of those FIFO messages whose replays would follow that of a later message in their group. */
+    List<Long> overtaken(BulkOperation operation, List<Candidate> messages) {
+        return sql(
+                        OVERTAKEN,
+                        operation,
+                        messages.stream().map(Candidate::position).toList())
+                .param("sequence", longs(messages, message -> message.position().sequence()))
+                .param("messageGroup", texts(messages, Candidate::messageGroup))
+                .query(ORIGIN)
+                .list();
     }
 
     /**
@@ -188,15 +270,19 @@ class ReplayRepository {
      */
     void record(BulkOperation operation, List<Archived> messages, List<RoutedMessage> routed, List<SentMessage> sent) {
         sql(operation.queue().isFifo() ? FORGET_FIFO : FORGET, operation, messages)
+                .param("bucket", ints(routed, each -> each.message().bucket()))
                 .update();
         sql(COUNT, operation, messages).update();
         List<Replay> replays = IntStream.range(0, messages.size())
-                .mapToObj(i -> new Replay(
-                        messages.get(i).originId(),
-                        operation.queue().isFifo()
-                                ? sent.get(i).sequence()
-                                : sent.get(i).id(),
-                        routed.get(i).message().messageGroup()))
+                .mapToObj(i -> {
+                    NewMessage message = routed.get(i).message();
+                    long key = operation.queue().isFifo()
+                            ? sent.get(i).sequence()
+                            : sent.get(i).id();
+                    ReplayOrigin origin =
+                            Objects.requireNonNull(message.attributes().replayOf());
+                    return new Replay(origin, key, message.messageGroup(), message.bucket());
+                })
                 .toList();
         records.record(
                 operation.queue().id(),
@@ -219,14 +305,18 @@ class ReplayRepository {
     }
 
     private StatementSpec sql(String statement, BulkOperation operation, List<Archived> messages) {
-        return jdbc.sql(statement)
-                .param("queueId", operation.queue().id())
-                .param("consumerGroupId", operation.consumerGroup().id())
-                .param("requestedAt", operation.requestedAt())
+        return sql(statement, operation.queue(), operation.consumerGroup(), operation.requestedAt())
                 .param("archiveId", operation.consumerGroup().archiveId())
                 .param("finishedAt", longs(messages, Archived::finishedAt))
                 .param("id", longs(messages, Archived::id))
                 .param("originId", longs(messages, Archived::originId))
                 .param("replays", ints(messages, Archived::replays));
+    }
+
+    private StatementSpec sql(String statement, Queue queue, ConsumerGroup group, long requestedAt) {
+        return jdbc.sql(statement)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", group.id())
+                .param("requestedAt", requestedAt);
     }
 }

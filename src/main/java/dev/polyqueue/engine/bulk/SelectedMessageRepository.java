@@ -133,14 +133,13 @@ class SelectedMessageRepository {
             """;
 
     /** Takes the place of the number of replays in a selected position, to leave that message out. */
-    private static final int STILL_WAITING = -1;
+    private static final int LEFT_OUT = -1;
 
     /**
      * Sorts a selection of archived messages by their order of sending, since they can finish in any order. Of a
      * message and its replays, it keeps the one that finished first.
      */
-    private static final String SORT_FOR_REPLAY =
-            MessageSql.expand("""
+    private static final String SORT_BY_ORIGIN = MessageSql.expand("""
             WITH unsorted AS (DELETE FROM bulk_message WHERE task_id = :id RETURNING *),
             original AS MATERIALIZED (
               SELECT DISTINCT ON (message.origin) message.*
@@ -154,10 +153,16 @@ class SelectedMessageRepository {
                      array_agg(id ORDER BY number), array_agg(sequence ORDER BY number),
                      array_agg(origin ORDER BY number), array_agg(0::int8) AS last_receives
               FROM (SELECT *, row_number() OVER (ORDER BY sequence, id) - 1 AS number
-                    FROM original WHERE replays <> ${stillWaiting}) AS numbered
+                    FROM original WHERE replays <> ${leftOut}) AS numbered
               GROUP BY number / ${perRow})
-            SELECT count(*) AS selected, count(*) FILTER (WHERE replays = ${stillWaiting}) AS skipped FROM original
-            """, Map.of("stillWaiting", STILL_WAITING, "perRow", 1_000));
+            SELECT count(*) AS selected, count(*) FILTER (WHERE replays = ${leftOut}) AS skipped FROM original
+            """, Map.of("leftOut", LEFT_OUT, "perRow", 1_000));
+
+    private static final String HAS_REPLAYS = """
+            SELECT EXISTS (
+              SELECT FROM bulk_message AS part, unnest(part.ids, part.message_groups) AS message(id, origin)
+              WHERE task_id = :id AND message.origin <> message.id::text)
+            """;
 
     private static final String COUNT = """
             SELECT before + cardinality(ids) FROM bulk_message WHERE task_id = :id ORDER BY before DESC LIMIT 1
@@ -217,13 +222,18 @@ class SelectedMessageRepository {
         };
     }
 
-    /** Marks an archived message that has a replay still in the queue, so that {@link #sortForReplay} skips it. */
-    static Archived stillWaiting(Archived message) {
-        return new Archived(STILL_WAITING, message.finishedAt(), message.id(), message.sequence(), message.originId());
+    /** Marks an archived message that must not be replayed, so that {@link #sortByOrigin} skips it. */
+    static Archived leftOut(Archived message) {
+        return new Archived(LEFT_OUT, message.finishedAt(), message.id(), message.sequence(), message.originId());
     }
 
-    Sorted sortForReplay(String taskId) {
-        return jdbc.sql(SORT_FOR_REPLAY)
+    /** Whether any message in a selection of archived ones is a replay. If not, each has its own origin. */
+    boolean hasReplays(String taskId) {
+        return jdbc.sql(HAS_REPLAYS).param("id", taskId).query(Boolean.class).single();
+    }
+
+    Sorted sortByOrigin(String taskId) {
+        return jdbc.sql(SORT_BY_ORIGIN)
                 .param("id", taskId)
                 .query((row, _) -> new Sorted(row.getLong("selected"), row.getLong("skipped")))
                 .single();

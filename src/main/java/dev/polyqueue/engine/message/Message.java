@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message;
 
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,4 +26,11 @@ public record Message(
         @Nullable String messageGroup,
         long sequence,
         @Nullable String deadLetterSource,
-        Attempts attempts) {}
+        Attempts attempts) {
+
+    /** Whether it has one of the IDs, or is a replay of a message that has. */
+    public boolean isOrRepeats(Collection<Long> ids) {
+        return ids.contains(id)
+                || ids.contains(ReplayOrigin.of(id, sequence, attributes).id());
+    }
+}

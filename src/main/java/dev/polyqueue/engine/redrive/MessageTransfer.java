@@ -94,27 +94,41 @@ public class MessageTransfer {
      * @throws QueueChangedException if one of the queues is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
-    public List<Moved> move(
+    List<Moved> move(
+            Queue source,
+            ConsumerGroup from,
+            List<MoveCandidate> messages,
+            DestinationResolver destinations,
+            long now) {
+        try (Reservation _ = memory.tryReserve(bytes(messages)).orElseThrow(OverloadedException::new)) {
+            return moveReserved(source, from, messages, destinations, now);
+        }
+    }
+
+    private static long bytes(List<MoveCandidate> messages) {
+        return messages.stream().mapToLong(MoveCandidate::bytes).sum();
+    }
+
+    /** Like {@link #move}, for a caller that has reserved the messages' memory. */
+    public List<Moved> moveReserved(
             Queue source,
             ConsumerGroup from,
             List<MoveCandidate> messages,
             DestinationResolver destinations,
             long now) {
         List<Moved> moved;
-        long bytes = messages.stream().mapToLong(MoveCandidate::bytes).sum();
+        long bytes = bytes(messages);
         if (bytes > 0) {
             disk.require(bytes); // the space of the originals is free only after a vacuum
         }
-        try (Reservation _ = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
-            if (messages.isEmpty()) {
-                moved = List.of();
-            } else if (source.deadLetterPolicy().createsNewMessage()) {
-                moved = moveToEitherKind(source, messages, destinations, now);
-            } else if (source.isFifo()) {
-                moved = moveFifo(source, from, messages, destinations, now);
-            } else {
-                moved = moveStandard(source, messages, destinations, now);
-            }
+        if (messages.isEmpty()) {
+            moved = List.of();
+        } else if (source.deadLetterPolicy().createsNewMessage()) {
+            moved = moveToEitherKind(source, messages, destinations, now);
+        } else if (source.isFifo()) {
+            moved = moveFifo(source, from, messages, destinations, now);
+        } else {
+            moved = moveStandard(source, messages, destinations, now);
         }
         Set<Queue> queues = new TreeSet<>(Comparator.comparingLong(Queue::id).thenComparingLong(Queue::version));
         queues.add(source);

@@ -5,21 +5,27 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.archive.ArchiveGapRecorder;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
+import dev.polyqueue.engine.message.archive.ArchiveService;
+import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 
 /** The archives give way: to their size limit, and to a full disk. */
 class ArchiveLimitsIT {
 
+    @RegisterExtension
+    final LogCapture log = new LogCapture(ArchiveService.class);
+
     /** That server archives by default, up to 1 MB. */
     @Test
-    void theOldestMessagesOfAllArchivesMakeRoomAndTheQueueAndAMetricSaySo() {
+    void theLargestArchiveMakesRoomAndItsQueueTheLogAndAMetricSaySo() {
         TestServer server = SharedServer.LIMITED.get();
         ConsoleClient client = new ConsoleClient(server);
         client.post("", "{\"name\":\"unarchived\",\"archive\":\"off\"}");
@@ -28,22 +34,33 @@ class ArchiveLimitsIT {
         String busy = client.createQueue("busy");
         assertThat(client.listed("body", "/quiet/messages?state=archived")).containsExactly("oldest");
         assertThat(client.listed("body", "/unarchived/messages?state=archived")).isEmpty();
-        assertThat(client.get("/quiet").at("/archive/groups/primary").has("evictedUntil"))
-                .isFalse();
+        assertThat(server.bean(ArchiveService.class).totals().shortened()).isZero();
 
         Stream.of("a", "b", "c", "d", "e").forEach(letter -> client.passThrough(busy, letter.repeat(250_000)));
 
         await().untilAsserted(() -> {
-            assertThat(client.listed("body", "/quiet/messages?state=archived")).isEmpty();
             assertThat(client.listed("body", "/busy/messages?state=archived"))
                     .map(body -> body.substring(0, 1))
                     .containsExactly("e", "d", "c", "b");
             assertThat(client.request("GET", "/actuator/prometheus", Map.of()).body())
                     .containsPattern("(?m)^polyqueue_archive_evicted_messages_total [1-9]")
+                    .contains("polyqueue_archive_shortened 1")
                     .contains("polyqueue_archive_limit_bytes 1048576");
         });
+        assertThat(client.listed("body", "/quiet/messages?state=archived")).containsExactly("oldest");
         assertThat(client.get("/quiet").at("/archive/groups/primary").has("evictedUntil"))
+                .isFalse();
+        assertThat(client.get("/busy").at("/archive/groups/primary").has("evictedUntil"))
                 .isTrue();
+        assertThat(log.lines())
+                .filteredOn(line -> line.contains(client.account))
+                .singleElement()
+                .asString()
+                .startsWith("WARN The archives have reached their limit of 1 MB")
+                .contains("queue busy");
+
+        client.clock("advance", "{\"by\":\"1h\"}");
+        await().until(() -> server.bean(ArchiveService.class).totals().shortened() == 0);
     }
 
     @Test

@@ -163,10 +163,15 @@ final class ArchivingQueue implements AutoCloseable {
     }
 
     void send(String... bodies) {
-        String group = kind.isFifo() ? GROUP : null;
+        sendTo(GROUP, bodies);
+    }
+
+    /** @param name the message group or channel, which standard SQS and MNS queues ignore */
+    void sendTo(String name, String... bodies) {
+        String group = kind.isFifo() ? name : null;
         for (String body : bodies) {
             if (oci != null) {
-                ociQueue().putTo(GROUP, body);
+                ociQueue().putTo(name, body);
             } else if (mns != null) {
                 mnsQueue().put(body, message -> message.setMessageGroupId(group));
             } else {

@@ -11,10 +11,12 @@ import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.api.oci.conformance.TestQueue;
+import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,26 +88,80 @@ class ReplayIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS", "OCI", "MNS"})
-    void aMessageIsSkippedWhileAReplayWaitsThatARedrivenOneHasOvertaken(Kind kind) {
+    @EnumSource
+    void aMessageIsSkippedWhileItsReplayIsADeadLetter(Kind kind) {
         try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
             queue.send("a");
             queue.consume();
             queue.replay("");
-            String earlier = deadLetter(queue);
-            assertThat(queue.replay("")).containsExactly(1, 0);
-            Held later = queue.receive().getFirst();
-            redrive(queue, earlier);
-            assertThat(queue.consume()).containsExactly("a");
+            String deadLetter = deadLetter(queue);
 
             assertThat(queue.replay("")).containsExactly(0, 1);
-            later.delete().run();
+            assertThat(replayTicked(queue)).isZero();
+            redrive(queue, deadLetter);
+            assertThat(queue.consume()).containsExactly("a");
+
             assertThat(queue.replay("")).containsExactly(1, 0);
             assertThat(TestServer.shared().database().jdbc().queryForObject("""
-                    SELECT count(*) FROM replay_record
-                    WHERE queue_id = (SELECT id FROM queue WHERE account = ? AND name <> 'dead')""", Long.class, queue.client.account))
+                    SELECT count(*) FROM replay_record WHERE consumer_group_id = (
+                      SELECT consumer_group_id FROM consumer_group JOIN queue ON queue.id = queue_id
+                      WHERE account = ? AND queue.name NOT LIKE 'dead%' AND dead_letters_of IS NULL)""", Long.class, queue.client.account))
                     .as("records that the next replay has to read")
                     .isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SQS_FIFO", "MNS", "MNS_FIFO"})
+    void aDeadReplayCountsAfterAPurgeOfItsSourceButNotOfItsOwnQueue(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.replay("");
+            deadLetter(queue);
+
+            queue.client.status("POST", queue.path("/purge"));
+            assertThat(queue.replay("")).containsExactly(0, 1);
+            queue.client.status("POST", queue.deadLetters("/purge"));
+            assertThat(queue.replay("")).containsExactly(1, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReplayThatWasRemovedAsADeadLetterReturnsOnlyIfAskedFor(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.replay("");
+            actOnDeadLetter(queue, "delete", deadLetter(queue));
+
+            assertThat(queue.replay("")).containsExactly(0, 1);
+            assertThat(queue.replay("outcome=removed")).containsExactly(1, 0);
+            assertThat(queue.consume()).containsExactly("a");
+            assertThat(queue.replay("")).containsExactly(1, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SQS_FIFO", "OCI", "OCI_FIFO", "MNS"})
+    void anArchivedDeadLetterIsSkippedWhileItsRedrivenReplayWaits(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            if (!kind.api().equals("OCI")) {
+                queue.client.change("PATCH", queue.deadLetters(""), "{'archive':'1d'}");
+            }
+            queue.send("a");
+            actOnDeadLetter(queue, "delete", deadLetter(queue));
+            String messages = queue.deadLetters("/messages");
+            String archived = messages + (messages.contains("?") ? "&" : "?") + "state=archived";
+            IntSupplier replay = () -> actOnDeadLetter(
+                    queue, "replay", queue.client.listed("key", archived).getFirst());
+            assertThat(replay.getAsInt()).isOne();
+            redrive(queue, queue.client.listed("key", messages).getFirst());
+
+            assertThat(replay.getAsInt()).isZero();
+            assertThat(queue.consume()).containsExactly("a");
+            assertThat(replay.getAsInt()).isOne();
         }
     }
 
@@ -131,8 +187,15 @@ class ReplayIT {
     }
 
     private static void redrive(ArchivingQueue queue, String key) {
-        queue.client.change(
-                "POST", queue.deadLetters("/actions"), "{'action':'redrive','messages':['%s']}".formatted(key));
+        assertThat(actOnDeadLetter(queue, "redrive", key)).isOne();
+    }
+
+    private static int actOnDeadLetter(ArchivingQueue queue, String action, String key) {
+        String request = JsonMapper.shared().writeValueAsString(Map.of("action", action, "messages", List.of(key)));
+        return queue.client
+                .post(queue.deadLetters("/actions"), request)
+                .get("done")
+                .intValue();
     }
 
     @Test
@@ -185,8 +248,6 @@ class ReplayIT {
             assertThat(queue.replay(replay)).containsExactly(1, 0);
             assertThat(queue.replay("")).as("all").containsExactly(0, 1);
             assertThat(queue.replay(original)).as("the other period").containsExactly(0, 1);
-            queue.run(queue.select("delete", replay));
-            assertThat(queue.replay(original)).as("the replayed row is gone").containsExactly(0, 1);
             assertThat(queue.consume()).containsExactly("a");
         }
     }
@@ -212,7 +273,7 @@ class ReplayIT {
             queue.consume();
             other.setAutoCommit(false);
             new JdbcTemplate(new SingleConnectionDataSource(other, true)).queryForList("""
-                    SELECT pg_advisory_xact_lock(7814709, consumer_group_id)
+                    SELECT pg_advisory_xact_lock(7814709, hashtext(current_schema()) # consumer_group_id)
                     FROM consumer_group JOIN queue ON queue.id = queue_id WHERE account = ?""", queue.client.account);
             queue.client.post(queue.select("replay", "") + "/start", "");
 
@@ -224,6 +285,20 @@ class ReplayIT {
             other.rollback();
 
             await().until(() -> !queue.receive().isEmpty());
+        }
+    }
+
+    @Test
+    void aReplayDoesNotWaitForAnArchiveWithItsIdInAnotherSchema() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS);
+                HeldLock _ = new HeldLock(TestServer.shared().database(), """
+                        SELECT pg_advisory_xact_lock(7814709, schema # consumer_group_id)
+                        FROM consumer_group JOIN queue ON queue.id = queue_id, unnest(ARRAY[0, hashtext('other')]) AS schema
+                        WHERE account = '%s'""".formatted(queue.client.account))) {
+            queue.send("a");
+            queue.consume();
+
+            assertThat(replayTicked(queue)).isOne();
         }
     }
 

@@ -114,7 +114,7 @@ public record ConsoleMessageFilter(
                 exact = exact.and(message -> value.isEmpty() || message.deadLetterSource() == null);
             } else if (name.equals(EXCEPT)) {
                 Set<Long> excluded = excluded(value, api);
-                exact = exact.and(message -> !excluded.contains(message.id()));
+                exact = exact.and(message -> !message.isOrRepeats(excluded));
             } else if (!OPTIONS.contains(name)) {
                 throw new InvalidRequestException("Unknown parameter " + name
                         + ". You can filter messages by search, state, sentAfter, sentBefore, messageGroup,"
@@ -130,7 +130,7 @@ public record ConsoleMessageFilter(
         List<Long> ids = search.isEmpty() ? List.of() : api.idsOf(search);
         if (!search.isEmpty()) {
             TextSearch text = TextSearch.ignoringCase(search);
-            exact = exact.and(message -> ids.contains(message.id()) || text.isIn(message.body()));
+            exact = exact.and(message -> message.isOrRepeats(ids) || text.isIn(message.body()));
             searched = text;
             needsBody = true;
         }
@@ -206,7 +206,7 @@ public record ConsoleMessageFilter(
     }
 
     /** Ignoring a mistyped ID would let a task delete the message that was to be spared. */
-    public static Set<Long> excluded(String messageIds, QueueAdminAdapter api) {
+    static Set<Long> excluded(String messageIds, QueueAdminAdapter api) {
         Set<Long> excluded = new HashSet<>();
         for (String messageId : StringUtils.tokenizeToStringArray(messageIds, ",")) {
             List<Long> ids = api.idsOf(messageId);

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -9,6 +10,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +22,11 @@ import org.springframework.stereotype.Component;
 public final class DeadLetterCauseFinder {
 
     private final ApiRegistry apis;
+    private final MessageSearchService search;
 
-    DeadLetterCauseFinder(ApiRegistry apis) {
+    DeadLetterCauseFinder(ApiRegistry apis, MessageSearchService search) {
         this.apis = apis;
+        this.search = search;
     }
 
     /**
@@ -33,7 +37,15 @@ public final class DeadLetterCauseFinder {
     public ConsoleMessageFilter filter(Map<String, String> parameters, Queue queue, ConsumerGroup group) {
         Map<String, String> others = new HashMap<>(parameters);
         BiPredicate<Message, ConsumerGroup> hasCause = condition(others.remove("cause"));
-        return ConsoleMessageFilter.of(others, apis.of(queue)).and(message -> hasCause.test(message, group));
+        Set<Long> excepted = excepted(parameters, queue, group);
+        return ConsoleMessageFilter.of(others, apis.of(queue))
+                .and(message -> hasCause.test(message, group) && !message.isOrRepeats(excepted));
+    }
+
+    /** The IDs in the parameter {@code except}. An archived replay's ID also stands for its origin. */
+    public Set<Long> excepted(Map<String, String> parameters, Queue queue, ConsumerGroup group) {
+        Set<Long> ids = ConsoleMessageFilter.excluded(parameters.getOrDefault("except", ""), apis.of(queue));
+        return ids.isEmpty() ? ids : search.withOrigins(queue, group, ids);
     }
 
     /** @param wanted the value of the parameter {@code cause} */

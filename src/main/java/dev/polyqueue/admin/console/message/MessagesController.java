@@ -34,7 +34,7 @@ class MessagesController {
      * {@code cause=lateDelete} selects dead letters by the kind of their cause, or with {@code none} all others. Text
      * and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery
      * envelopes. {@code field=customer.id,total} returns the values of up to 10 fields. {@code except} leaves out
-     * messages by their IDs, separated by commas.
+     * messages and their replays by their IDs, separated by commas.
      *
      * <p>{@code state=archived} selects the archive instead, sorted by when the messages finished. There,
      * {@code finishedAfter} and {@code finishedBefore} limit the search to a period, which also makes it quicker, and

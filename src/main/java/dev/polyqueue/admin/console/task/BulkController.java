@@ -63,8 +63,9 @@ class BulkController {
      * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
      *
      * <p>A replay sends archived messages to their own consumer group again, as new messages, in the order in which
-     * they were first sent. A message and its archived replays count as one. It is skipped while a replay of it is
-     * still in the queue. Messages that were removed in the console need {@code outcome=removed}.
+     * they were first sent. A message and its archived replays count as one, and are excepted and deleted together. It
+     * is skipped while a replay of it is in the queue or its dead letters, or a later one waits in its FIFO group. If
+     * it or its latest replay was removed in the console, it needs {@code outcome=removed}.
      *
      * @param selection the {@code id} from {@code createSelection}, in place of filters
      * @param group a consumer group or dead-letter group. By default, the primary consumer group

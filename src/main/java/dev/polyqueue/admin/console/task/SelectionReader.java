@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console.task;
 
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.Reread;
@@ -56,6 +57,9 @@ public final class SelectionReader {
         }
         Reread step = waiting.isEmpty() ? new Reread(List.of(), 0) : search.reread(queue, group, waiting, withBodies);
         waiting = waiting.subList(step.passed(), waiting.size());
-        return step;
+        List<FoundMessage> wanted = step.messages().stream()
+                .filter(found -> !found.message().isOrRepeats(excepted))
+                .toList();
+        return new Reread(wanted, wanted.size() + step.skipped());
     }
 }

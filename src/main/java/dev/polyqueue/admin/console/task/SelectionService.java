@@ -5,7 +5,6 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
-import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -38,21 +37,18 @@ public class SelectionService {
     private final TaskMessageSelector selector;
     private final DeadLetterCauseFinder causes;
     private final MessageSearchService search;
-    private final ApiRegistry apis;
 
     SelectionService(
             QueueCatalog catalog,
             BulkTaskService tasks,
             TaskMessageSelector selector,
             DeadLetterCauseFinder causes,
-            MessageSearchService search,
-            ApiRegistry apis) {
+            MessageSearchService search) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
         this.causes = causes;
         this.search = search;
-        this.apis = apis;
     }
 
     SelectionView create(
@@ -116,7 +112,7 @@ public class SelectionService {
                 group,
                 selection.selected(),
                 passed -> tasks.read(selection, archived, passed, SelectionReader.MAX_PER_STEP),
-                ConsoleMessageFilter.excluded(parameters.getOrDefault("except", ""), apis.of(queue)));
+                causes.excepted(parameters, queue, group));
     }
 
     /** Reads the messages with the given keys, in the order of sending. */

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console.task;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.task.TaskScope.Verdict;
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.concurrent.Deadline;
@@ -185,7 +186,11 @@ final class TaskMessageSelector {
                                 found -> scope.verdictOn(found, now),
                                 Collectors.mapping(FoundMessage::position, Collectors.toList())));
                 int spared = sorted.getOrDefault(Verdict.SKIP, List.of()).size();
-                return tasks.select(task, sorted.getOrDefault(Verdict.SELECT, List.of()), skipped + spared, forViewer);
+                List<MessagePosition> chosen = sorted.getOrDefault(Verdict.SELECT, List.of());
+                if (task.action() == BulkAction.REPLAY) {
+                    chosen = tasks.markLeftOut(task, chosen, scope.includesRemoved());
+                }
+                return tasks.select(task, chosen, skipped + spared, forViewer);
             });
             if (isComplete) {
                 tasks.selected(task);

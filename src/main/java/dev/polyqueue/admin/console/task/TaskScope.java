@@ -42,8 +42,10 @@ record TaskScope(Queue queue, BulkAction action, SearchCriteria searched) {
 
     /** An operator has deleted or replaced such a message on purpose, so it is replayed only if asked for. */
     private boolean wouldUndoRemoval(FoundMessage found) {
-        return action == BulkAction.REPLAY
-                && found.outcome() == ArchiveOutcome.REMOVED
-                && searched.archive().outcome() == null;
+        return action == BulkAction.REPLAY && found.outcome() == ArchiveOutcome.REMOVED && !includesRemoved();
+    }
+
+    boolean includesRemoved() {
+        return searched.archive().outcome() == ArchiveOutcome.REMOVED;
     }
 }

@@ -10,4 +10,12 @@ package dev.polyqueue.engine.message.archive;
  * @param period how long it keeps a message; 0 if it takes no new ones
  */
 record Archive(
-        long queueId, int consumerGroupId, int id, String account, String queueName, String groupName, long retention, long modifiedAt, long period) {}
+        long queueId,
+        int consumerGroupId,
+        int id,
+        String account,
+        String queueName,
+        String groupName,
+        long retention,
+        long modifiedAt,
+        long period) {}

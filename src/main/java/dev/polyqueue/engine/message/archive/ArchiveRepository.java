@@ -252,7 +252,8 @@ public class ArchiveRepository {
     }
 
     /** The oldest messages of a shard's archives, the oldest first. */
-    private <R> List<StoredMessage> oldest(Shard<R> shard, ToIntFunction<R> archiveId, ToLongFunction<R> finishedUntil, long limit) {
+    private <R> List<StoredMessage> oldest(
+            Shard<R> shard, ToIntFunction<R> archiveId, ToLongFunction<R> finishedUntil, long limit) {
         return shard.sql(jdbc, OLDEST)
                 .param("archiveId", ints(shard.rows(), archiveId))
                 .param("until", longs(shard.rows(), finishedUntil))
@@ -353,7 +354,8 @@ public class ArchiveRepository {
             archives(jdbc.sql(OF_QUEUE).param("queueId", queueId)).forEach(live -> orphans.remove(live.id()));
         }
         for (int archiveId : orphans) {
-            List<StoredMessage> left = oldest(Shard.of(queueId, List.of(archiveId)), id -> id, _ -> Long.MAX_VALUE, MAX_PER_STEP);
+            List<StoredMessage> left =
+                    oldest(Shard.of(queueId, List.of(archiveId)), id -> id, _ -> Long.MAX_VALUE, MAX_PER_STEP);
             if (!left.isEmpty()) {
                 delete(first(left, Long.MAX_VALUE), false);
                 return left.size();

@@ -1,8 +1,7 @@
 package dev.polyqueue.engine.message.archive;
 
-import java.util.ArrayList;
-import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.message.archive.ArchiveGapRecorder.Gap;
 import dev.polyqueue.engine.message.archive.ArchiveRepository.StoredMessage;
 import dev.polyqueue.engine.message.archive.ArchiveRepository.UsedArchive;
@@ -14,6 +13,7 @@ import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -119,9 +119,8 @@ public class ArchiveService {
                             .filter(each -> stable.test(each.archive().account()))
                             .toList(),
                     times);
-            List<StoredMessage> last = ArchiveRepository.fillsStep(expired)
-                    ? expired
-                    : evict(sizesWithout(expired, used));
+            List<StoredMessage> last =
+                    ArchiveRepository.fillsStep(expired) ? expired : evict(sizesWithout(expired, used));
             return ArchiveRepository.fillsStep(last) ? last.size() : 0;
         });
     }
@@ -140,8 +139,10 @@ public class ArchiveService {
                 .values();
         long bytes = used.stream().mapToLong(each -> each.usage().bytes()).sum();
         totals = new Totals(
-                used.stream().mapToLong(each -> each.usage().messages()).sum(), bytes, limit(bytes),
- used.stream().filter(this::isShortened).count());
+                used.stream().mapToLong(each -> each.usage().messages()).sum(),
+                bytes,
+                limit(bytes),
+                used.stream().filter(this::isShortened).count());
         return used.stream().filter(each -> each.usage().messages() > 0).toList();
     }
 
@@ -183,7 +184,8 @@ public class ArchiveService {
         return used.stream()
                 .collect(Collectors.toMap(
                         UsedArchive::archive,
-                        each -> each.usage().bytes() - freed.getOrDefault(each.archive().id(), 0L)));
+                        each -> each.usage().bytes()
+                                - freed.getOrDefault(each.archive().id(), 0L)));
     }
 
     private List<StoredMessage> evict(Map<Archive, Long> sizes) {

@@ -24,14 +24,14 @@ public final class ArchiveSql {
             archived AS (
               INSERT INTO archived_message (queue_id, archive_id, finished_at, id, outcome, sent_at, first_received_at,
                                             receive_count, source, bucket, channel, message_group, sequence,
-                                            attributes, body, attempts, bytes, replays)
+                                            attributes, body, attempts, bytes, replays, replay_removed)
               SELECT gone.queue_id, archive.id,
                      least(archive.now, CASE WHEN :outcome::text = 'EXPIRED'
                                              THEN greatest(greatest(gone.sent_at, gone.visible_at) + archive.retention,
                                                            archive.modified_at) END),
                      gone.id, :outcome::text, gone.sent_at, gone.first_received_at, gone.receive_count, gone.source,
                      ${order}, content.attributes, content.body, gone.attempts,
-                     ${rowBytes} + ${bytesOf(content)} + coalesce(octet_length(gone.attempts), 0), 0
+                     ${rowBytes} + ${bytesOf(content)} + coalesce(octet_length(gone.attempts), 0), 0, NULL::bool
               FROM gone
               JOIN unnest(:archivedGroupId::int4[], :archiveId::int4[], :archiveNow::int8[], :archiveRetention::int8[],
                           :archiveModifiedAt::int8[])

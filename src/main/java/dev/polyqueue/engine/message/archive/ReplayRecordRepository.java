@@ -20,12 +20,13 @@ public class ReplayRecordRepository {
 
     /** In a standard OCI queue, a redriven replay keeps its key. */
     private static final String RECORD = """
-            INSERT INTO replay_record
-              (queue_id, consumer_group_id, origin_id, replay_key, message_group, sent_at, recorded_at)
-            VALUES (:queueId, :consumerGroupId, unnest(:originId::int8[]), unnest(:replayKey::int8[]),
-                    unnest(:messageGroup::text[]), :sentAt, :now)
+            INSERT INTO replay_record (queue_id, consumer_group_id, origin_id, origin_sequence, replay_key,
+                                       message_group, bucket, sent_at, recorded_at)
+            VALUES (:queueId, :consumerGroupId, unnest(:originId::int8[]), unnest(:originSequence::int8[]),
+                    unnest(:replayKey::int8[]), unnest(:messageGroup::text[]), unnest(:bucket::int4[]), :sentAt, :now)
             ON CONFLICT (consumer_group_id, origin_id, replay_key, queue_id) DO UPDATE
-            SET message_group = EXCLUDED.message_group, sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
+            SET origin_sequence = EXCLUDED.origin_sequence, message_group = EXCLUDED.message_group,
+                bucket = EXCLUDED.bucket, sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
             """;
 
     /**
@@ -33,8 +34,13 @@ public class ReplayRecordRepository {
      *
      * @param key its ID, or in a FIFO queue its sequence number
      * @param messageGroup only needed in a FIFO queue
+     * @param bucket only needed in a standard queue; null if it is that of the archived message
      */
-    public record Replay(long originId, long key, @Nullable String messageGroup) {}
+    public record Replay(
+            ReplayOrigin origin,
+            long key,
+            @Nullable String messageGroup,
+            @Nullable Integer bucket) {}
 
     private record Destination(long queueId, int consumerGroupId) {}
 
@@ -51,7 +57,11 @@ public class ReplayRecordRepository {
         jdbc.sql(RECORD)
                 .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
-                .param("originId", longs(replays, Replay::originId))
+                .param("originId", longs(replays, replay -> replay.origin().id()))
+                .param(
+                        "originSequence",
+                        longs(replays, replay -> replay.origin().sequence()))
+                .param("bucket", replays.stream().map(Replay::bucket).toArray(Integer[]::new))
                 .param("replayKey", longs(replays, Replay::key))
                 .param("messageGroup", texts(replays, Replay::messageGroup))
                 .param("sentAt", sentAt)
@@ -69,7 +79,7 @@ public class ReplayRecordRepository {
                         message.destination().id(), message.consumerGroup().id());
                 long key = message.destination().isFifo() ? message.sequence() : message.newId();
                 replays.computeIfAbsent(destination, _ -> new ArrayList<>())
-                        .add(new Replay(origin.id(), key, message.messageGroup()));
+                        .add(new Replay(origin, key, message.messageGroup(), null));
             }
         }
         replays.forEach(

@@ -63,7 +63,10 @@ class ArchiveSearchRepository {
     }
 
     private static String step(String rows) {
-        return MessageSearchRepository.step(rows, ":outcome IN ('', outcome)", ", outcome, replays");
+        return MessageSearchRepository.step(
+                rows,
+                "(:outcome IN ('', outcome) OR :outcome = 'REMOVED' AND replay_removed IS TRUE)",
+                ", outcome, replays");
     }
 
     /**

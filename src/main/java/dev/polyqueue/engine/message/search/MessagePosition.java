@@ -83,6 +83,11 @@ public sealed interface MessagePosition {
             return positions.stream().map(Archived.class::cast).toList();
         }
 
+        /** The distinct origins. */
+        public static List<Long> origins(List<Archived> positions) {
+            return positions.stream().map(Archived::originId).distinct().toList();
+        }
+
         public ArchiveKey key() {
             return new ArchiveKey(finishedAt, id);
         }

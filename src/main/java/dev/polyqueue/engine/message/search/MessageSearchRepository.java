@@ -338,7 +338,9 @@ class MessageSearchRepository {
                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0
                         OR position(:binaryAttribute::bytea IN attributes) > 0)
                       AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                        AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                        AND (id = ANY (:ids::int8[])
+                          OR cardinality(:ids::int8[]) > 0 AND ${apparentOrigin(attributes)} = ANY (:ids::int8[]::text[])
+                          OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
                           AND CASE WHEN :pattern = '' THEN true
                                    WHEN position(${nullByte} IN body) > 0 THEN position(:text::bytea IN body) > 0
                                    ELSE convert_from(body, 'UTF8') ~ :pattern END)

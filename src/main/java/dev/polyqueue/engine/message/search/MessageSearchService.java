@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.archive.ArchiveOriginRepository;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
@@ -12,6 +13,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +42,7 @@ public class MessageSearchService {
     private final MessagePresenceRepository presence;
     private final ArchiveSearchRepository archive;
     private final RereadRepository rereads;
+    private final ArchiveOriginRepository origins;
     private final ArchivePolicy policy;
     private final ClockRegistry clocks;
 
@@ -48,12 +51,14 @@ public class MessageSearchService {
             MessagePresenceRepository presence,
             ArchiveSearchRepository archive,
             RereadRepository rereads,
+            ArchiveOriginRepository origins,
             ArchivePolicy policy,
             ClockRegistry clocks) {
         this.repository = repository;
         this.presence = presence;
         this.archive = archive;
         this.rereads = rereads;
+        this.origins = origins;
         this.policy = policy;
         this.clocks = clocks;
     }
@@ -221,6 +226,13 @@ public class MessageSearchService {
             Queue queue, ConsumerGroup consumerGroup, List<MessagePosition> positions, boolean withBodies) {
         long now = clocks.now(queue.account());
         return rereads.read(queue, consumerGroup, positions, withBodies, now, hiddenUntil(queue, now));
+    }
+
+    /** The given IDs, and the origins of those that belong to replays in a consumer group's archive. */
+    public Set<Long> withOrigins(Queue queue, ConsumerGroup consumerGroup, Set<Long> ids) {
+        Set<Long> all = new HashSet<>(ids);
+        all.addAll(origins.originsOf(queue, consumerGroup, ids));
+        return all;
     }
 
     /**

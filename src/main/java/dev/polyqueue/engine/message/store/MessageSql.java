@@ -175,40 +175,42 @@ public final class MessageSql {
                  WHEN receive_count = %s.attempt THEN ${changedAttempts(%s.attempt_change)}
                  ELSE overlay(attempts PLACING substring(%s.attempt_change FOR ${timeoutBytes}) FROM ${changePosition}) END""";
 
-    private static final SqlFragments FRAGMENTS = CitusSql.FRAGMENTS.with(Map.ofEntries(
-            entry("defaultBucket", Buckets.DEFAULT),
-            entry("receivedBucket", Buckets.RECEIVED),
-            entry("groupedBucket", Buckets.GROUPED),
-            entry("groupedReceivedBucket", Buckets.GROUPED_RECEIVED),
-            entry("maxPriority", Buckets.MAX_PRIORITY),
-            entry("minBucket", Integer.MIN_VALUE),
-            entry("maxBucket", Integer.MAX_VALUE),
-            entry("walkBuckets", WALK_BUCKETS),
-            entry("allBuckets", ALL_BUCKETS),
-            entry("channelBuckets", CHANNEL_BUCKETS),
-            entry("hasMessages", "%s < " + EMPTY_GROUP_MARKER),
-            entry("isEmpty", "%s >= " + EMPTY_GROUP_MARKER),
-            entry("emptySince", EMPTY_GROUP_MARKER + " + %s"),
-            entry("lastReceived", LAST_RECEIVED),
-            entry("finalSelect", FINAL_SELECT),
-            entry("bytesOf", BYTES_OF),
-            entry("deliveryIsAt", DELIVERY_IS_AT),
-            entry("locatedDeliveries", LOCATED_DELIVERIES),
-            entry("lockedAtPositions", LOCKED_AT_POSITIONS),
-            entry("fifoMessageIsAt", FIFO_MESSAGE_IS_AT),
-            entry(
-                    "movingToOtherQueues",
-                    DeadLetterPolicy.ON_TIMEOUT_AS_NEW_MESSAGE.providers().stream()
-                            .map(provider -> "'" + provider.name() + "'")
-                            .collect(joining(", "))),
-            entry("ifDeadLetterQueue", IF_DEAD_LETTER_QUEUE),
-            entry("hasCurrentAttempt", HAS_CURRENT_ATTEMPT),
-            entry("changePosition", PackedAttempts.CHANGE_POSITION),
-            entry("timeoutBytes", PackedAttempts.TIMEOUT_BYTES),
-            entry("changedAttempts", CHANGED_ATTEMPTS),
-            entry("attemptsAfter", ATTEMPTS_AFTER),
-            entry("deadLetterAfter", DEAD_LETTER_AFTER),
-            entry("isDeadLetter", IS_DEAD_LETTER)));
+    private static final SqlFragments FRAGMENTS = CitusSql.FRAGMENTS
+            .with(PackedAttributes.REPLAY_SQL)
+            .with(Map.ofEntries(
+                    entry("defaultBucket", Buckets.DEFAULT),
+                    entry("receivedBucket", Buckets.RECEIVED),
+                    entry("groupedBucket", Buckets.GROUPED),
+                    entry("groupedReceivedBucket", Buckets.GROUPED_RECEIVED),
+                    entry("maxPriority", Buckets.MAX_PRIORITY),
+                    entry("minBucket", Integer.MIN_VALUE),
+                    entry("maxBucket", Integer.MAX_VALUE),
+                    entry("walkBuckets", WALK_BUCKETS),
+                    entry("allBuckets", ALL_BUCKETS),
+                    entry("channelBuckets", CHANNEL_BUCKETS),
+                    entry("hasMessages", "%s < " + EMPTY_GROUP_MARKER),
+                    entry("isEmpty", "%s >= " + EMPTY_GROUP_MARKER),
+                    entry("emptySince", EMPTY_GROUP_MARKER + " + %s"),
+                    entry("lastReceived", LAST_RECEIVED),
+                    entry("finalSelect", FINAL_SELECT),
+                    entry("bytesOf", BYTES_OF),
+                    entry("deliveryIsAt", DELIVERY_IS_AT),
+                    entry("locatedDeliveries", LOCATED_DELIVERIES),
+                    entry("lockedAtPositions", LOCKED_AT_POSITIONS),
+                    entry("fifoMessageIsAt", FIFO_MESSAGE_IS_AT),
+                    entry(
+                            "movingToOtherQueues",
+                            DeadLetterPolicy.ON_TIMEOUT_AS_NEW_MESSAGE.providers().stream()
+                                    .map(provider -> "'" + provider.name() + "'")
+                                    .collect(joining(", "))),
+                    entry("ifDeadLetterQueue", IF_DEAD_LETTER_QUEUE),
+                    entry("hasCurrentAttempt", HAS_CURRENT_ATTEMPT),
+                    entry("changePosition", PackedAttempts.CHANGE_POSITION),
+                    entry("timeoutBytes", PackedAttempts.TIMEOUT_BYTES),
+                    entry("changedAttempts", CHANGED_ATTEMPTS),
+                    entry("attemptsAfter", ATTEMPTS_AFTER),
+                    entry("deadLetterAfter", DEAD_LETTER_AFTER),
+                    entry("isDeadLetter", IS_DEAD_LETTER)));
 
     private MessageSql() {}
 

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,40 @@ public final class PackedAttributes {
      */
     public static final String OCI_SYSTEM_PART =
             "substring(attributes FOR 9 + 256 * get_byte(attributes, 7) + get_byte(attributes, 8) + 1024)";
+
+    /**
+     * SQL that reads {@link Attributes#replayOf} from stored attributes.
+     *
+     * <ul>
+     *   <li><code>${replayOf(attributes)}</code> is its stored text, or null. It walks the system attributes.
+     *   <li><code>${mayBeReplay(attributes)}</code> and <code>${apparentOrigin(attributes)}</code>, the ID as text,
+     *       only search for its name, so a sender's attribute can fool them. The archive's indexes use these two.
+     * </ul>
+     */
+    static final Map<String, String> REPLAY_SQL = Map.of(
+            "replayName",
+            "decode('%08x%s', 'hex')"
+                    .formatted(REPLAY_OF.length(), HexFormat.of().formatHex(utf8(REPLAY_OF))),
+            "nameToValue", // the name, and both lengths
+            Integer.toString(REPLAY_OF.length() + 2 * Integer.BYTES),
+            "mayBeReplay",
+            "position(${replayName} IN %s) > 0",
+            "apparentOrigin",
+            """
+            split_part(encode(substring(%s FROM position(${replayName} IN %s) + ${nameToValue} FOR 20), 'escape'), ' ', 1)""",
+            "replayOf",
+            """
+            CASE WHEN ${mayBeReplay(%s)} THEN (
+              WITH RECURSIVE part(start, remaining) AS (
+                SELECT 10 + 256 * get_byte(%s, 7) + get_byte(%s, 8), 2 * (256 * get_byte(%s, 5) + get_byte(%s, 6))
+                UNION ALL
+                SELECT start + 4 + 65536 * get_byte(%s, start) + 256 * get_byte(%s, start + 1) + get_byte(%s, start + 2),
+                       remaining - 1
+                FROM part WHERE remaining > 2)
+              SELECT encode(substring(%s FROM start + ${nameToValue} FOR get_byte(%s, start + ${nameToValue} - 2)), 'escape')
+              FROM part
+              WHERE remaining > 0 AND mod(remaining, 2) = 0
+                AND substring(%s FROM start FOR length(${replayName})) = ${replayName}) END""");
 
     private PackedAttributes() {}
 
@@ -111,7 +146,8 @@ public final class PackedAttributes {
         return new Attributes(user, system, origin == null ? null : replayOrigin(origin));
     }
 
-    private static ReplayOrigin replayOrigin(String stored) {
+    /** Parses the result of <code>${replayOf}</code>. */
+    public static ReplayOrigin replayOrigin(String stored) {
         String[] numbers = stored.split(" ", 2);
         return new ReplayOrigin(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
     }

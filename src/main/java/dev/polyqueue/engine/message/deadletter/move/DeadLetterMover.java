@@ -6,6 +6,12 @@ import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.ReplayOrigin;
+import dev.polyqueue.engine.message.archive.QueuedReplayRepository;
+import dev.polyqueue.engine.message.archive.QueuedReplayRepository.Position;
+import dev.polyqueue.engine.message.archive.QueuedReplayRepository.QueuedReplay;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository.Replay;
 import dev.polyqueue.engine.message.attempt.DeadLetterAddressRepository;
 import dev.polyqueue.engine.message.attempt.MessageAddress;
 import dev.polyqueue.engine.message.deadletter.DeadLetterFormat;
@@ -64,6 +70,8 @@ public class DeadLetterMover implements DeadLetterSink {
     private final ApplicationEventPublisher events;
     private final UnconfirmedReceiveTracker unconfirmed;
     private final DeadLetterAddressRepository addresses;
+    private final ReplayRecordRepository replays;
+    private final QueuedReplayRepository queuedReplays;
 
     DeadLetterMover(
             DeadLetterRouter router,
@@ -77,7 +85,9 @@ public class DeadLetterMover implements DeadLetterSink {
             List<DeadLetterFormat> formats,
             ApplicationEventPublisher events,
             UnconfirmedReceiveTracker unconfirmed,
-            DeadLetterAddressRepository addresses) {
+            DeadLetterAddressRepository addresses,
+            ReplayRecordRepository replays,
+            QueuedReplayRepository queuedReplays) {
         this.router = router;
         this.repository = repository;
         this.standard = standard;
@@ -90,6 +100,8 @@ public class DeadLetterMover implements DeadLetterSink {
         this.events = events;
         this.unconfirmed = unconfirmed;
         this.addresses = addresses;
+        this.replays = replays;
+        this.queuedReplays = queuedReplays;
     }
 
     @Override
@@ -155,6 +167,7 @@ public class DeadLetterMover implements DeadLetterSink {
         if (lock != LockResult.LOCKED) {
             return lock;
         }
+        Map<Long, ReplayOrigin> origins = replayOrigins(route, messages);
         if (route.source().isFifo()) {
             List<NewFifoDelivery> rows = fifo.remove(fifoKeys(route, messages)).stream()
                     .map(row -> NewFifoDelivery.deadLetter(row, target, now))
@@ -162,10 +175,16 @@ public class DeadLetterMover implements DeadLetterSink {
             Map<Long, Long> sequences = route.source().hasFifoChannels()
                     ? fifo.insertInSequence(rows) // an OCI message keeps its sequence number for life
                     : fifo.append(rows);
-            saveAddresses(route, messages, each -> inFifoTarget(target, each.messageGroup(), sequences, each.id()));
+            saveAddresses(
+                    route,
+                    messages,
+                    origins,
+                    now,
+                    each -> inFifoTarget(target, each.messageGroup(), sequences, each.id()));
         } else {
             standard.deadLetter(deliveryKeys(route, messages), target, now);
-            saveAddresses(route, messages, each -> inStandardTarget(target, each.bucket(), now, each.id()));
+            saveAddresses(
+                    route, messages, origins, now, each -> inStandardTarget(target, each.bucket(), now, each.id()));
         }
         List<Long> sameIds = messages.stream().map(ExhaustedMessage::id).toList();
         announce(route, sameIds, sameIds, now);
@@ -190,13 +209,14 @@ public class DeadLetterMover implements DeadLetterSink {
         if (lock != LockResult.LOCKED) {
             return lock;
         }
+        Map<Long, ReplayOrigin> origins = replayOrigins(route, messages);
         if (route.source().isFifo()) {
             fifo.delete(fifoKeys(route, messages));
         } else {
             standard.delete(deliveryKeys(route, messages));
         }
         Map<Long, Long> sequences = add(incoming, now);
-        saveAddresses(route, messages, each -> {
+        saveAddresses(route, messages, origins, now, each -> {
             IncomingMessage added = Objects.requireNonNull(byFormerId.get(each.id()));
             return target.queue().isFifo()
                     ? inFifoTarget(target, added.messageGroup().name(), sequences, added.id())
@@ -210,21 +230,42 @@ public class DeadLetterMover implements DeadLetterSink {
         return lock;
     }
 
+    private Map<Long, ReplayOrigin> replayOrigins(DeadLetterRoute route, List<ExhaustedMessage> messages) {
+        List<Position> positions = messages.stream()
+                .map(each ->
+                        new Position(each.bucket(), each.visibleAt(), each.id(), each.messageGroup(), each.sequence()))
+                .toList();
+        return queuedReplays.among(route.source(), route.consumerGroup(), positions).stream()
+                .collect(Collectors.toMap(QueuedReplay::id, QueuedReplay::origin));
+    }
+
+    /** @param origins those of the replays, by message ID. They get a record too, so that they are not sent again */
     private void saveAddresses(
             DeadLetterRoute route,
             List<ExhaustedMessage> messages,
+            Map<Long, ReplayOrigin> origins,
+            long now,
             Function<ExhaustedMessage, MessageAddress> arrival) {
         long queueId = route.source().id();
         int groupId = route.consumerGroup().id();
         Map<MessageAddress, MessageAddress> moves = new HashMap<>();
+        List<Replay> replayed = new ArrayList<>();
         for (ExhaustedMessage each : messages) {
+            MessageAddress to = arrival.apply(each);
             moves.put(
                     route.source().isFifo()
                             ? MessageAddress.fifo(queueId, groupId, each.messageGroup(), each.sequence())
                             : MessageAddress.standard(queueId, groupId, each.bucket(), each.visibleAt(), each.id()),
-                    arrival.apply(each));
+                    to);
+            ReplayOrigin origin = origins.get(each.id());
+            if (origin != null) {
+                replayed.add(new Replay(origin, to.id(), to.messageGroup(), to.bucket()));
+            }
         }
         addresses.save(moves);
+        if (!replayed.isEmpty()) {
+            replays.record(route.target().queue().id(), route.target().consumerGroupId(), replayed, now);
+        }
     }
 
     private static MessageAddress inStandardTarget(DeadLetterTarget target, int bucket, long visibleAt, long id) {

@@ -1,0 +1,43 @@
+package dev.polyqueue.engine.bulk;
+
+import dev.polyqueue.engine.message.archive.ArchiveKey;
+import dev.polyqueue.engine.message.archive.ArchiveOriginRepository;
+import dev.polyqueue.engine.message.archive.ArchiveRepository;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Deletes archived messages with all other rows of their origins, in the caller's transaction. */
+@Component
+class ArchiveEraser {
+
+    private final ReplayRepository replays;
+    private final ArchiveOriginRepository origins;
+    private final ArchiveRepository archives;
+
+    ArchiveEraser(ReplayRepository replays, ArchiveOriginRepository origins, ArchiveRepository archives) {
+        this.replays = replays;
+        this.origins = origins;
+        this.archives = archives;
+    }
+
+    /** Returns the IDs of those of the messages whose origins had a row. */
+    Set<Long> erase(BulkOperation operation, List<Archived> messages) {
+        replays.takeTurn(operation);
+        Map<ArchiveKey, Long> rows = new LinkedHashMap<>();
+        messages.forEach(message -> rows.put(message.key(), message.originId()));
+        origins.copies(operation.queue(), operation.consumerGroup(), Archived.origins(messages))
+                .forEach(copy -> rows.put(copy.key(), copy.originId()));
+        Set<Long> deleted = archives.delete(operation.queue(), operation.consumerGroup(), List.copyOf(rows.keySet()));
+        rows.keySet().removeIf(key -> !deleted.contains(key.id()));
+        Set<Long> erased = Set.copyOf(rows.values());
+        return messages.stream()
+                .filter(message -> erased.contains(message.originId()))
+                .map(Archived::id)
+                .collect(Collectors.toSet());
+    }
+}
