@@ -203,7 +203,7 @@ function skipped(action, number, queue, criteria, wasSelected) {
   }
   const reasons = isArchive(criteria)
     ? [
-        action === 'replay' && 'an earlier replay is still in the queue, is a dead letter or was removed in the console',
+        action === 'replay' && 'an earlier replay is still in the queue, is a dead letter or was removed',
         action === 'replay' && queue.fifo && `a later replay is waiting in the same ${groupWords(queue.api).one}`,
         wasSelected && `${they} ${have} left the archive`,
       ]
