@@ -158,7 +158,7 @@ class BackoffIT {
             queue.function.answering(BAD_GATEWAY);
             IntStream.range(0, 3).forEach(i -> queue.advance(VISIBILITY_TIMEOUT));
 
-            assertThat(queue.visible() + queue.inFlight()).isGreaterThanOrEqualTo(20);
+            assertThat(queue.size()).isGreaterThanOrEqualTo(20);
         }
     }
 
@@ -264,7 +264,7 @@ class BackoffIT {
     private static void advanceUntilEmpty(MappedQueue queue) {
         await().until(() -> {
             queue.advance(VISIBILITY_TIMEOUT);
-            return queue.visible() + queue.inFlight() == 0;
+            return queue.size() == 0;
         });
     }
 }

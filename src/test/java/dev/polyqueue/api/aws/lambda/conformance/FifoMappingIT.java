@@ -53,7 +53,7 @@ class FifoMappingIT {
                 queue.sendToGroup(group, Integer.toString(i));
             }
         }
-        for (int round = 0; round < GROUPS.size() * PER_GROUP && queue.visible() + queue.inFlight() > 0; round++) {
+        for (int round = 0; round < GROUPS.size() * PER_GROUP && queue.size() > 0; round++) {
             queue.advance(VISIBILITY_TIMEOUT);
         }
 
@@ -82,7 +82,7 @@ class FifoMappingIT {
         }
         queue.awaitIdle();
         assertThat(queue.batches()).isEmpty();
-        for (int round = 0; round < GROUPS.size() * PER_GROUP && queue.visible() + queue.inFlight() > 0; round++) {
+        for (int round = 0; round < GROUPS.size() * PER_GROUP && queue.size() > 0; round++) {
             queue.advance(VISIBILITY_TIMEOUT);
         }
 

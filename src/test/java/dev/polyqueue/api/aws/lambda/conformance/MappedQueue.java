@@ -139,15 +139,22 @@ final class MappedQueue implements AutoCloseable {
                 .queryForObject("SELECT max(visible_at) FROM " + table + " WHERE queue_id = ?", Long.class, queue.id());
     }
 
-    void awaitEmpty() {
-        await().until(() -> visible() == 0 && inFlight() == 0);
+    /** Reads both counts in one request, because two would miss a message that changes its state between them. */
+    int size() {
+        return count(
+                QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES,
+                QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE);
     }
 
-    private int count(QueueAttributeName name) {
-        return Integer.parseInt(aws.sqs
-                .getQueueAttributes(request -> request.queueUrl(url()).attributeNames(name))
-                .attributes()
-                .get(name));
+    void awaitEmpty() {
+        await().until(() -> size() == 0);
+    }
+
+    private int count(QueueAttributeName... names) {
+        Map<QueueAttributeName, String> counts = aws.sqs
+                .getQueueAttributes(request -> request.queueUrl(url()).attributeNames(names))
+                .attributes();
+        return Stream.of(names).map(counts::get).mapToInt(Integer::parseInt).sum();
     }
 
     List<String> warnings() {

@@ -231,7 +231,7 @@ class UnseenMessagesIT {
     private static void awaitEmptyAsTimePasses(MappedQueue queue) {
         await().until(() -> {
             queue.advance(VISIBILITY_TIMEOUT);
-            return queue.visible() + queue.inFlight() == 0;
+            return queue.size() == 0;
         });
     }
 
