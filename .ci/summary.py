@@ -1,4 +1,4 @@
-"""Adds up the reports of the quick, slow and extended tests: summary.py <directory>
+"""Adds up the reports of the stages with tests: summary.py <directory>
 
 Fails if the coverage is below its floor, if the tests started too many servers, if a test ran in two tiers, or if one
 was skipped for any reason but a lack of Docker, Citus or root.
@@ -44,7 +44,7 @@ def coverage(counter):
 
 
 reports = Path(sys.argv[1])
-tiers = {tier: read_tests(reports / tier) for tier in ("quick", "slow", "extended")}
+tiers = {tier: read_tests(reports / tier) for tier in ("quick", "slow", "extended", "browser")}
 tests = [test for tier in tiers.values() for test in tier]
 
 seconds = Counter()

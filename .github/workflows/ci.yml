@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, static lint examples, slow, extended]
+        stage: [quick, static lint examples, slow, extended, browser]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6

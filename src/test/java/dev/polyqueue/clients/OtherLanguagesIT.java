@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestServer;
@@ -37,6 +38,7 @@ class OtherLanguagesIT {
             "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 14) and pytest.version_tuple >= (8,)'";
     static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)'";
 
+    private static final String PYTEST = "python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider";
     private static final String IMPORTS = "import alibabacloud_mns_open20220119, boto3, celery, mns, moto, oci, xdist";
 
     private static final String QUEUES = """
@@ -140,16 +142,31 @@ class OtherLanguagesIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Extended
     void thePytestPluginWorks() throws Exception {
         assumeInstalled("python", HAS_PYTEST + " && python3 -c '%s' # see scripts/requirements.txt".formatted(IMPORTS));
-        output("python", "python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider");
+        output("python", PYTEST + " --ignore tests/test_clouds.py --ignore tests/test_workers.py");
+    }
+
+    /** These two tests of access are in the gate, unlike the rest of the clients' tests. */
+    @Test
+    void pytestReachesNoRealCloud() throws Exception {
+        assumeInstalled("python", HAS_PYTEST + " && python3 -c '%s' # see scripts/requirements.txt".formatted(IMPORTS));
+        output("python", PYTEST + " tests/test_clouds.py tests/test_workers.py");
+    }
+
+    @Test
+    void nodeReachesNoRealCloud() throws Exception {
+        assumeInstalled("node", HAS_NODE + " && test -d node_modules/jest # npm ci installs it");
+        output("node", "node --test test/clouds.test.js");
     }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Extended
     void theNodePackageWorks() throws Exception {
         assumeInstalled("node", HAS_NODE + " && test -d node_modules/jest # npm ci installs it");
-        output("node", "npm test");
+        output("node", "node --test --test-reporter=dot $(ls test/*.test.js | grep -v /clouds.test.js)");
     }
 
     /** pip would keep the installed client if a new wheel had its version. */

@@ -3,7 +3,7 @@ package dev.polyqueue.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JUnit tests on a machine with an HTTP proxy. */
-@Slow
+@Extended
 class ProxyIT {
 
     private final Set<String> proxiedHosts = ConcurrentHashMap.newKeySet();

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.polyqueue.clients.TestRuns.Client;
 import dev.polyqueue.clients.TestRuns.Run;
 import dev.polyqueue.junit.Polyqueue;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.PurgeQueueInProgressException;
 
 /** The server settings that a test run chooses. */
-@Slow
+@Extended
 @Timeout(value = 10, unit = MINUTES)
 class RunSettingsIT {
 

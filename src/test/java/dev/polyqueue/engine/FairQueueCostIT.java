@@ -12,6 +12,7 @@ import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
@@ -87,7 +88,7 @@ class FairQueueCostIT {
     }
 
     @Test
-    @Slow
+    @Extended
     void noClaimReadsABacklogOfAMillion() {
         try (TestServer own = TestServer.start()) {
             server = own;

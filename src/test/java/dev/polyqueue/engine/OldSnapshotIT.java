@@ -18,7 +18,7 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * every row, and all index entries. The rows of deleted messages must not make a queue slower.
  */
 @EnabledOnOs(OS.LINUX)
-@Slow
+@Extended
 class OldSnapshotIT {
 
     private static final int MESSAGES = 10_000;

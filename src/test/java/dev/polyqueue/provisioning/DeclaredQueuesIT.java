@@ -18,8 +18,8 @@ import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.SharedServer;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.SYSTEM_OUT)
 @Order(1)
-@Slow
+@Extended
 class DeclaredQueuesIT {
 
     @TempDir

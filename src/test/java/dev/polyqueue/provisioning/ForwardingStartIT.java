@@ -3,9 +3,9 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.SharedServer;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.SYSTEM_OUT)
 @Order(1)
-@Slow
+@Extended
 class ForwardingStartIT {
 
     private static final Path ELASTICMQ = Path.of("src", "test", "resources", "queuefile", "elasticmq.conf");

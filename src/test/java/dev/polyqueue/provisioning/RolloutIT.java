@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.command.CommandRun;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.ServerProcess;
@@ -234,6 +235,7 @@ class RolloutIT {
     }
 
     @Test
+    @Extended
     void aRealServerWithAnOldFileServesAndOneThatWasKilledHoldsNothingUp() throws Exception {
         QueueFileFixture.restart(first, file(true, "a").toString());
         QueueFileFixture.restart(second, file(true, "a", "b").toString());

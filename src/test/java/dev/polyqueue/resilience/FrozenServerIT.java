@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TcpProxy.Direction;
 import dev.polyqueue.testing.TestDatabase;
@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process")
 @Order(1)
-@Slow
+@Extended
 class FrozenServerIT {
 
     /** More than a server has connections. */

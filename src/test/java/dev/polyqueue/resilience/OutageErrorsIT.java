@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * Without its database, the server responds with an error that SDKs retry, and that reveals nothing about its
  * internals.
  */
-@Slow
+@Extended
 class OutageErrorsIT {
 
     @Test

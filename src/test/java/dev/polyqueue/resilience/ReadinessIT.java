@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.HeldLock;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import java.net.http.HttpResponse;
@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Ready means that a send would work. Readiness and a metric show a writer that makes no progress. */
-@Slow
+@Extended
 class ReadinessIT {
 
     private static final String WRITER = "polyqueue_batch_stalled_seconds{executor=\"writer-1\"}";

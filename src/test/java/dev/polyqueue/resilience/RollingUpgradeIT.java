@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.NextMigration;
 import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.ServerProcess;
@@ -51,6 +52,7 @@ class RollingUpgradeIT {
     private final Ledger ledger = new Ledger();
 
     @Test
+    @Extended
     void noRequestFailsDuringAnUpgradeWithACompatibleMigrationAndItsRollback() {
         try (ServerProcess old = startOld();
                 SqsClient first = Clients.sqs(old.url())) {

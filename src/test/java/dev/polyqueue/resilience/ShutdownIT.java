@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.mns.conformance.RawMns;
 import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** What becomes of the requests that are still open when the grace period after SIGTERM ends. */
-@Slow
+@Extended
 @DisabledOnOs(OS.WINDOWS) // which has no SIGTERM
 class ShutdownIT {
 

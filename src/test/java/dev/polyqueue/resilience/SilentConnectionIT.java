@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.aliyun.mns.common.ServiceException;
 import com.oracle.bmc.model.BmcException;
 import dev.polyqueue.testing.Background;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Connections to the database go silent: no bytes, no error and no close. */
-@Slow
+@Extended
 class SilentConnectionIT {
 
     private TcpProxy network;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.database.DroppingHost;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * A failover URL's first host drops packets from the start, and its second one freezes under the running server.
  * {@code FailoverLoginIT} has the details.
  */
-@Slow
+@Extended
 @EnabledOnOs(OS.LINUX)
 class SilentFirstHostIT {
 

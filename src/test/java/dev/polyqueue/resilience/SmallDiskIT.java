@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.platform.postgres.RunningPostgres;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
@@ -85,6 +86,7 @@ class SmallDiskIT {
     }
 
     @Test
+    @Extended
     void moreDataThanTheDiskHoldsCanPassThroughAQueue() throws Exception {
         String queue = Clients.createQueue(sqs, "busy");
         Callable<Boolean> client = () -> {

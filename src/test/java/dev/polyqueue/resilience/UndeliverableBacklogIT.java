@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.oracle.bmc.queue.model.GetMessage;
 import dev.polyqueue.api.oci.conformance.TestQueue;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** One receive gets a deliverable message, however many before it have expired or are due for the dead-letter queue. */
-@Slow
+@Extended
 class UndeliverableBacklogIT {
 
     private static final String STALE = "stale";

@@ -3,9 +3,9 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestEnvironment;
@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  * A database that responds but stores nothing: the log says why, and the server recovers by itself.
  */
 @Order(1)
-@Slow
+@Extended
 class UnwritableDatabaseIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -10,8 +10,8 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -34,7 +34,7 @@ import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 
 /** A server whose OpenID providers are down or leave out claims. Each endpoint that can go silent has a provider. */
-@Slow
+@Extended
 class OidcOutageIT {
 
     private static final List<String> ENDPOINTS = List.of("discovery", "token", "keys", "userinfo");

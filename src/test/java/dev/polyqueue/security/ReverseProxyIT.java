@@ -26,6 +26,7 @@ import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestServer;
@@ -241,6 +242,7 @@ class ReverseProxyIT {
     /** The test tools are a generated document, and need the session and its CSRF token. */
     @ParameterizedTest
     @CsvSource({"Amazon SQS, ListQueues", "Test tools, resetClock"})
+    @Extended
     void swaggerUiWorksInABrowser(String document, String operation) throws IOException {
         requireKeys(false); // Swagger UI cannot sign
         try (LoginPages pages = new LoginPages(nginx.url(), Browser.recordingRequests())) {

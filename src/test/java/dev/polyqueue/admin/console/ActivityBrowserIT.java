@@ -4,10 +4,12 @@ import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
 @Extended
+@Tag("browser")
 class ActivityBrowserIT {
 
     @Test

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
 /** Turns on an archive, and searches, replays and deletes its messages in a browser. */
 @Extended
+@Tag("browser")
 class ArchiveBrowserIT {
 
     @AutoClose

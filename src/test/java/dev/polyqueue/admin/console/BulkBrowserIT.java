@@ -8,6 +8,7 @@ import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -16,6 +17,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 
 /** Changes messages with the console in a browser. */
 @Extended
+@Tag("browser")
 class BulkBrowserIT {
 
     private static final By ROW = By.cssSelector("a.row");

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.PolyqueueApplication;
 import dev.polyqueue.command.CommandRun;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestServer;
 import java.io.BufferedReader;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** What only a command's own process can show. */
-@Slow
+@Extended
 @EnabledOnOs(OS.LINUX)
 class CommandProcessIT {
 

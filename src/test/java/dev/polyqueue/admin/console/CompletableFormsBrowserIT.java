@@ -9,6 +9,7 @@ import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -17,6 +18,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Forms accept what people enter, and keep it. */
 @Extended
+@Tag("browser")
 class CompletableFormsBrowserIT {
 
     @AutoClose

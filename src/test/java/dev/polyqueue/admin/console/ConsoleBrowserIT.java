@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -18,6 +19,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 /** Uses the console in a browser as a person would. Leaves screenshots of each screen in {@code target}. */
 @Order(1)
 @Extended
+@Tag("browser")
 class ConsoleBrowserIT {
 
     private static final By ROW = By.cssSelector("a.row");

@@ -5,6 +5,7 @@ import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -12,6 +13,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 
 /** A screen is current, or says that it is not. */
 @Extended
+@Tag("browser")
 class CurrentScreenBrowserIT {
 
     @AutoClose

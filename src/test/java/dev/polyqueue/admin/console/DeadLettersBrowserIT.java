@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Returns dead letters by their cause with the console in a browser. */
 @Extended
+@Tag("browser")
 class DeadLettersBrowserIT {
 
     private static ConsolePages pages;

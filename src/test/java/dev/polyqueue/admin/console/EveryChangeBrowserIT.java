@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
  * console writes to the server and no walk has run it, so a new form needs a walk here.
  */
 @Extended
+@Tag("browser")
 class EveryChangeBrowserIT {
 
     private static final Path CONSOLE = Path.of("src/main/resources/static/console");

@@ -13,11 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
 /** Uses OCI FIFO queues with the console in a browser. */
 @Extended
+@Tag("browser")
 class FifoChannelsBrowserIT {
 
     private static final String CHANNELS = ".message-groups a.row";

@@ -25,9 +25,9 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.backup.Progress;
 import dev.polyqueue.platform.database.CommandSettings;
 import dev.polyqueue.platform.database.DatabaseCommands;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Patience;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -54,7 +54,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** With keys and without the test tools, every server names the causes of dead letters, also after a restore. */
-@Slow
+@Extended
 class HostedCausesIT {
 
     private static final String QUEUES = """

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Imports files as people save them, with the console in a browser. */
 @Extended
+@Tag("browser")
 class ImportBrowserIT {
 
     private static final String LINE = "{\"body\":\"Zoë paid 5 €\"}\r\n";

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -34,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The console behind a reverse proxy that answers some requests in the server's place. */
 @Extended
+@Tag("browser")
 class LostConnectionBrowserIT {
 
     private static final String LOST = "The server is not responding, so this page may be out of date";

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -16,6 +17,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Finds and frees blocked message groups with the console in a browser. */
 @Extended
+@Tag("browser")
 class MessageGroupsBrowserIT {
 
     private static final String GROUPS = ".message-groups a.row";

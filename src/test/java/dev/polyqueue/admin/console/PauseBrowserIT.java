@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pausing and resuming in a browser. */
 @Extended
+@Tag("browser")
 class PauseBrowserIT {
 
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());

@@ -8,6 +8,7 @@ import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The queue list and a queue's pages make clear which queue or consumer group they are about. */
 @Extended
+@Tag("browser")
 class QueuePagesBrowserIT {
 
     private static final String PRIMARY = "Primary Consumer Group";

@@ -6,6 +6,7 @@ import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -16,6 +17,7 @@ import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeValue;
 
 /** One press sends one message, and a copy is faithful or says what differs. */
 @Extended
+@Tag("browser")
 class ResendBrowserIT {
 
     @AutoClose

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Sends messages with the console in a browser. */
 @Extended
+@Tag("browser")
 class SendBrowserIT {
 
     private static ConsolePages pages;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Creates queues and changes their settings in a browser. */
 @Extended
+@Tag("browser")
 class SettingsBrowserIT {
 
     private static ConsolePages pages;

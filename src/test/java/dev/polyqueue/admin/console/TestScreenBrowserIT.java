@@ -8,12 +8,14 @@ import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** Uses the test tools in a browser. */
 @Extended
+@Tag("browser")
 class TestScreenBrowserIT {
 
     private static ConsolePages pages;

@@ -11,12 +11,14 @@ import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 
 /** What the console says is true, and leaves out nothing that matters. */
 @Extended
+@Tag("browser")
 class TrueStatementsBrowserIT {
 
     @AutoClose

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** In Safari's engine, a click reaches what is under the mouse, although each row's link covers its whole row. */
 @Extended
+@Tag("browser")
 class WebKitBrowserIT {
 
     /** A click on a cell goes to the link that covers the cell's row. */

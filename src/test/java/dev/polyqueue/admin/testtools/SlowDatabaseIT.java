@@ -10,9 +10,9 @@ import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.platform.metrics.DepthCache;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** A slow spell makes things late. It fails no check early, and leaves no stale number behind. */
-@Slow
+@Extended
 class SlowDatabaseIT {
 
     private static TestDatabase database;

@@ -10,8 +10,8 @@ import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.SharedServer;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.sql.Connection;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks whose database calls do not return. */
 @UsesExclusiveServer
-@Slow
+@Extended
 class StalledChecksIT {
 
     @Test

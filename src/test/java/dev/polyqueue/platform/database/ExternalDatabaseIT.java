@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -134,7 +135,7 @@ class ExternalDatabaseIT {
 
     /** Only some PostgreSQL builds lack Asia/Calcutta, but all lack Java's other name for that zone. */
     @Test
-    @Slow
+    @Extended
     void theServerConnectsInAnyTimeZoneAndLogsInLocalTime() {
         try (ServerProcess server = ServerProcess.start(database, Map.of(), "-Duser.timezone=IST")) {
             JdbcClient jdbc = JdbcClient.create(

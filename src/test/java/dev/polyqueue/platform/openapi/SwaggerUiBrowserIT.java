@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Uses Swagger UI in a browser as a person would: selects a document, and presses "Execute" from top to bottom. */
 @Order(1)
 @Extended
+@Tag("browser")
 class SwaggerUiBrowserIT {
 
     /** These succeed even if all their entries fail. Each example has one valid entry and one invalid entry. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.cache.UserCache;
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.FileSystemUtils;
 
-@Slow
+@Extended
 class ClusterTemplateIT {
 
     @TempDir

@@ -7,7 +7,7 @@ import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
         value = {"1.10", "1.11"},
         evidence = Evidence.DOCUMENTED)
 @Order(1)
-@Slow
+@Extended
 class LostDatabaseIT {
 
     @Test

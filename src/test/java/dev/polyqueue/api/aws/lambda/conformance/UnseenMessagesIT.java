@@ -8,9 +8,9 @@ import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
-import dev.polyqueue.testing.Slow;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -204,7 +204,7 @@ class UnseenMessagesIT {
     }
 
     @Test
-    @Slow
+    @Extended
     void aThousandBatchesWhoseConnectionsWereClosedPauseReceivingAndThenRunConcurrently() {
         try (MappedQueue queue = queue(false)) {
             queue.function.answering(Answer.closed());

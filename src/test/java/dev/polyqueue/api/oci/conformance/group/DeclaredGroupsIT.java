@@ -8,7 +8,7 @@ import com.oracle.bmc.queue.requests.GetConsumerGroupRequest;
 import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.api.oci.conformance.Oci;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consumer groups that were declared in a file. */
-@Slow
+@Extended
 class DeclaredGroupsIT {
 
     @Test
