@@ -45,10 +45,11 @@ class AllQueuesSearchService {
     private static final Duration MAX_TIME = Duration.ofMillis(500);
 
     /**
-     * The ID of the consumer group to continue with, after an {@code a} for its archive, and optionally the key of the
-     * last message read there.
+     * The ID of the consumer group to continue with, after an {@code a} for its archive or after its depth and a
+     * {@code d}, and optionally the key of the last message read there.
      */
-    private static final Pattern CURSOR = Pattern.compile("(a?)([0-9]{1,9})(?::(.+))?");
+    private static final Pattern CURSOR =
+            Pattern.compile("(?:(?<archived>a)|(?<depth>[0-9]{1,9})d)?(?<group>[0-9]{1,9})(?::(?<key>.+))?");
 
     private final QueueCatalog catalog;
     private final MessageBrowseService search;
@@ -82,8 +83,11 @@ class AllQueuesSearchService {
                     "This search covers all of an account's queues, so it does not accept api, region or group,"
                             + " nor except");
         }
-        Place first = new Place(!cursor.group(1).isEmpty(), Integer.parseInt(cursor.group(2)));
-        SearchCursor position = MessageKeys.parseCursor(cursor.group(3));
+        Place first = new Place(
+                cursor.group("archived") != null,
+                Integer.parseInt(Objects.requireNonNullElse(cursor.group("depth"), "0")),
+                Integer.parseInt(cursor.group("group")));
+        SearchCursor position = MessageKeys.parseCursor(cursor.group("key"));
         Map<String, String> others = ConsoleMessageFilter.withoutPaging(parameters);
         BiPredicate<Message, ConsumerGroup> hasCause = DeadLetterCauseFinder.condition(others.remove("cause"));
         Map<Provider, ConsoleMessageFilter> filters = apis.all().stream()
@@ -108,31 +112,32 @@ class AllQueuesSearchService {
     }
 
     /**
-     * A target's place in the search. Searching by ID keeps a cursor valid while queues are created and deleted. The
-     * archives come last, so that a message is not missed if it finishes meanwhile.
+     * A target's place in the search. Searching by ID keeps a cursor valid while queues are created and deleted.
+     * Dead letters follow their sources, and the archives come last, so that a message is not missed if it moves there
+     * meanwhile.
+     *
+     * @param depth see {@link DeadLetterPaths#depthOf}; 0 for an archive
      */
-    private record Place(boolean archived, int consumerGroupId) {
+    private record Place(boolean archived, int depth, int consumerGroupId) {
 
-        static final Comparator<Place> ORDER =
-                Comparator.comparing(Place::archived).thenComparingInt(Place::consumerGroupId);
+        static final Comparator<Place> ORDER = Comparator.comparing(Place::archived)
+                .thenComparingInt(Place::depth)
+                .thenComparingInt(Place::consumerGroupId);
 
         String cursor() {
-            return (archived ? "a" : "") + consumerGroupId;
+            return (archived ? "a" : depth > 0 ? depth + "d" : "") + consumerGroupId;
         }
     }
 
     /** A consumer group to search, or its archive. */
-    private record Target(Entry entry, ConsumerGroup consumerGroup, boolean archived) {
+    private record Target(Entry entry, ConsumerGroup consumerGroup, Place place) {}
 
-        Place place() {
-            return new Place(archived, consumerGroup.id());
-        }
-    }
-
-    /** Leaves out the consumer groups and archives that cannot have a message in the given state. */
+    /** Leaves out the consumer groups and archives that can neither have nor get a message in the given state. */
     private Stream<Target> targets(List<Entry> entries, MessageState state) {
         List<Queue> queues = entries.stream().map(Entry::queue).toList();
-        Set<Integer> withMessages = state == MessageState.ARCHIVED ? Set.of() : messages.groupsWithMessages(queues);
+        DeadLetterPaths paths = new DeadLetterPaths(queues);
+        Set<Integer> withMessages =
+                state == MessageState.ARCHIVED ? Set.of() : paths.withTargets(messages.groupsWithMessages(queues));
         boolean withArchives = state == MessageState.ANY || state == MessageState.ARCHIVED;
         Set<Integer> withArchived = withArchives ? archives.usage(queues).keySet() : Set.of();
         List<Target> targets = new ArrayList<>();
@@ -142,10 +147,10 @@ class AllQueuesSearchService {
             for (ConsumerGroup group : entry.queue().allConsumerGroups()) {
                 boolean hasMessages = withMessages.contains(group.id());
                 if (hasMessages) {
-                    targets.add(new Target(entry, group, false));
+                    targets.add(new Target(entry, group, new Place(false, paths.depthOf(group), group.id())));
                 }
                 if (withArchived.contains(group.id()) || (hasMessages && archivesNew)) {
-                    targets.add(new Target(entry, group, true));
+                    targets.add(new Target(entry, group, new Place(true, 0, group.id())));
                 }
             }
         }
@@ -175,7 +180,7 @@ class AllQueuesSearchService {
             MessagePage found = search.page(
                     queue,
                     target.consumerGroup,
-                    target.archived ? filter.inArchive() : filter,
+                    target.place.archived ? filter.inArchive() : filter,
                     position,
                     limit - results.size());
             found.messages().forEach(message -> results.add(result(target, found.now(), message)));
