@@ -18,7 +18,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +28,6 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,30 +54,9 @@ public class AuditLog {
      * The parameters and body fields to log: they identify the queue or topic and the action. Others may contain parts
      * of messages.
      */
-    private static final List<String> PARAMETERS = List.of("api", "account", "region", "group");
+    static final List<String> PARAMETERS = List.of("api", "account", "region", "group");
 
     private static final Set<String> BODY_FIELDS = Set.of("name", "displayName", "action");
-
-    /** The conditions whose values are no part of a message. Any other's value is replaced by its digest. */
-    private static final Set<String> PLAIN_CONDITIONS = Set.of(
-            "state",
-            "order",
-            "field",
-            "source",
-            "cause",
-            "outcome",
-            "except",
-            "withoutSource",
-            "withoutAttribute",
-            "sentAfter",
-            "sentBefore",
-            "finishedAfter",
-            "finishedBefore");
-
-    private static final int DIGEST_DIGITS = 12;
-
-    /** A selection's conditions pass through twice. */
-    private static final Pattern EMPTY_OR_DIGEST = Pattern.compile("(sha256:[0-9a-f]{" + DIGEST_DIGITS + "})?");
 
     /** The request attribute with the fields that a controller has {@linkplain #note noted}. */
     private static final String NOTES = AuditLog.class.getName() + ".notes";
@@ -161,10 +138,11 @@ public class AuditLog {
      * Describes a request for a task. The task stores this, because it may end on another server.
      *
      * @param name the queue's name as people know it
-     * @param parameters the consumer group and the conditions that select the messages
+     * @param parameters the consumer group and the conditions that select the messages, after the
+     *     {@link ConditionRedactor}
      */
     public static String origin(String caller, QueueKey queue, String name, Map<String, String> parameters) {
-        String filter = new TreeMap<>(withoutContent(parameters))
+        String filter = new TreeMap<>(parameters)
                 .entrySet().stream()
                         .filter(each -> !PARAMETERS.contains(each.getKey()))
                         .limit(MAX_FILTER_CONDITIONS)
@@ -180,17 +158,6 @@ public class AuditLog {
                         safe(queue.region()),
                         group == null ? "" : " group=" + safe(group),
                         filter.isEmpty() ? "all" : filter);
-    }
-
-    /** A search's parameters as they may be logged or stored. */
-    public static Map<String, String> withoutContent(Map<String, String> parameters) {
-        Map<String, String> safe = new HashMap<>(parameters);
-        safe.replaceAll((name, value) -> PARAMETERS.contains(name)
-                        || PLAIN_CONDITIONS.contains(name)
-                        || EMPTY_OR_DIGEST.matcher(value).matches()
-                ? value
-                : "sha256:" + DigestUtils.sha256Hex(value).substring(0, DIGEST_DIGITS));
-        return safe;
     }
 
     @EventListener

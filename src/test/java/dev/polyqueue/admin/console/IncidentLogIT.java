@@ -34,7 +34,8 @@ class IncidentLogIT {
         assertThat(awaitLine("task "))
                 .startsWith("INFO task user=- address=")
                 .endsWith(" queue=orders api=SQS account=" + client.account + " region=us-east-1 group=primary"
-                        + " filter=body.id=sha256:7e18f737311b&state=visible action=delete selected=2 count=2 status=completed id="
+                        + " filter=body.id=" + digest("a\nb")
+                        + "&state=visible action=delete selected=2 count=2 status=completed id="
                         + id);
         client.status("DELETE", "/orders/tasks/" + id);
         assertThat(lines("task ")).hasSize(1);
@@ -80,8 +81,24 @@ class IncidentLogIT {
                 .noneMatch(row -> row.contains(email));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"jane@example.com", "Zürich", "sha256:0123456789ab"})
+    void onlyTheDatabaseCanConfirmAGuessedValue(String value) {
+        client.createQueue("orders");
+
+        client.post("/orders/tasks?body.id=" + ConsoleClient.encode(value), "{\"action\": \"delete\"}");
+
+        assertThat(awaitLine("task "))
+                .doesNotContain(value, DigestUtils.sha256Hex(value).substring(0, 12))
+                .contains(" filter=body.id=" + digest(value) + " ");
+    }
+
+    /** Runs the manual's query. */
     private static String digest(String value) {
-        return "sha256:" + DigestUtils.sha256Hex(value).substring(0, 12);
+        String query = """
+                SELECT left(encode(sha256(content || convert_to(?, 'UTF8')), 'hex'), 12)
+                FROM cluster_secret WHERE name = 'conditions'""";
+        return "digest:" + TestServer.shared().database().jdbc().queryForObject(query, String.class, value);
     }
 
     @Test

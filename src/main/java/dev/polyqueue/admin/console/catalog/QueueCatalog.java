@@ -13,6 +13,7 @@ import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.security.AuditLog;
+import dev.polyqueue.security.ConditionRedactor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,15 +56,17 @@ public final class QueueCatalog {
     private final QueueService queues;
     private final ApiRegistry apis;
     private final ClockRegistry clocks;
+    private final ConditionRedactor redactor;
     private List<Entry> entries = List.of();
     private volatile Map<QueueKey, List<String>> sources = Map.of();
     private long changeNumber = Long.MIN_VALUE;
     private long readAgainAt = System.nanoTime();
 
-    QueueCatalog(QueueService queues, ApiRegistry apis, ClockRegistry clocks) {
+    QueueCatalog(QueueService queues, ApiRegistry apis, ClockRegistry clocks, ConditionRedactor redactor) {
         this.queues = queues;
         this.apis = apis;
         this.clocks = clocks;
+        this.redactor = redactor;
     }
 
     public synchronized List<Entry> all() {
@@ -253,7 +256,7 @@ public final class QueueCatalog {
     public String origin(String caller, Queue queue, ConsumerGroup group, Map<String, String> filter) {
         Map<String, String> parameters = new HashMap<>(filter);
         parameters.put("group", shownName(queue, group));
-        return AuditLog.origin(caller, queue.key(), apis.queueName(queue), parameters);
+        return AuditLog.origin(caller, queue.key(), apis.queueName(queue), redactor.redact(parameters));
     }
 
     /** The name that the screens show for a consumer group or dead-letter group. */

@@ -13,7 +13,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.security.AuditLog;
+import dev.polyqueue.security.ConditionRedactor;
 import dev.polyqueue.security.ConsoleUser;
 import java.util.Comparator;
 import java.util.List;
@@ -37,18 +37,21 @@ public class SelectionService {
     private final TaskMessageSelector selector;
     private final DeadLetterCauseFinder causes;
     private final MessageSearchService search;
+    private final ConditionRedactor redactor;
 
     SelectionService(
             QueueCatalog catalog,
             BulkTaskService tasks,
             TaskMessageSelector selector,
             DeadLetterCauseFinder causes,
-            MessageSearchService search) {
+            MessageSearchService search,
+            ConditionRedactor redactor) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
         this.causes = causes;
         this.search = search;
+        this.redactor = redactor;
     }
 
     SelectionView create(
@@ -60,7 +63,7 @@ public class SelectionService {
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
-        Map<String, String> stored = AuditLog.withoutContent(parameters); // only the search itself needs the values
+        Map<String, String> stored = redactor.redact(parameters); // only the search itself needs the values
         return SelectionView.of(selector.recordSelection(
                 () -> tasks.createSelection(queue, chosen, user.id(), stored), queue, chosen, filter, user));
     }

@@ -1,0 +1,73 @@
+package dev.polyqueue.security;
+
+import dev.polyqueue.engine.secret.ClusterSecretService;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.lang3.ArrayUtils;
+import org.springframework.security.crypto.keygen.KeyGenerators;
+import org.springframework.stereotype.Component;
+
+/**
+ * Replaces the message content in a search's conditions with digests. They have a secret key, so that a log's reader
+ * cannot confirm a guess, such as an email address.
+ */
+@Component
+public final class ConditionRedactor {
+
+    /** The conditions whose values are no part of a message. Any other's value is replaced by its digest. */
+    private static final Set<String> PLAIN_CONDITIONS = Set.of(
+            "state",
+            "order",
+            "field",
+            "source",
+            "cause",
+            "outcome",
+            "except",
+            "withoutSource",
+            "withoutAttribute",
+            "sentAfter",
+            "sentBefore",
+            "finishedAfter",
+            "finishedBefore");
+
+    private static final String SECRET = "conditions";
+    private static final int SECRET_BYTES = 32;
+
+    private static final String PREFIX = "digest:";
+    private static final int DIGITS = 12;
+
+    /** A selection's conditions pass through twice. */
+    private static final Pattern EMPTY_OR_DIGEST = Pattern.compile("(" + PREFIX + "[0-9a-f]{" + DIGITS + "})?");
+
+    private final ClusterSecretService secrets;
+
+    ConditionRedactor(ClusterSecretService secrets) {
+        this.secrets = secrets;
+    }
+
+    /** Returns a search's parameters as they may be logged or stored. */
+    public Map<String, String> redact(Map<String, String> parameters) {
+        Map<String, String> redacted = new HashMap<>(parameters);
+        if (parameters.entrySet().stream().anyMatch(each -> isContent(each.getKey(), each.getValue()))) {
+            byte[] secret = secrets.getOrCreate(SECRET, KeyGenerators.secureRandom(SECRET_BYTES)::generateKey);
+            redacted.replaceAll((name, value) -> isContent(name, value) ? digest(secret, value) : value);
+        }
+        return redacted;
+    }
+
+    private static boolean isContent(String name, String value) {
+        return !AuditLog.PARAMETERS.contains(name)
+                && !PLAIN_CONDITIONS.contains(name)
+                && !EMPTY_OR_DIGEST.matcher(value).matches();
+    }
+
+    /** Unlike an HMAC, PostgreSQL can compute it without an extension. A truncated hash cannot be extended. */
+    private static String digest(byte[] secret, String value) {
+        byte[] keyed = ArrayUtils.addAll(secret, value.getBytes(StandardCharsets.UTF_8));
+        return PREFIX + DigestUtils.sha256Hex(keyed).substring(0, DIGITS);
+    }
+}
