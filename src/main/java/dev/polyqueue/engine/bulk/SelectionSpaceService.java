@@ -36,7 +36,9 @@ class SelectionSpaceService {
     void require(BulkAction action, boolean forViewer, long bytes) {
         long wanted = measure() + bytes;
         ArchiveService.Totals archived = archives.totals();
-        long share = disk.roomForSelections(archived.limit()) / SHARES;
+        // A selection lasts a day. If the room shrank meanwhile, viewers would have the operators' shares too
+        long room = forViewer ? disk.lastingRoomForSelections() : disk.roomForSelections(archived.limit());
+        long share = room / SHARES;
         long margin = Math.min(share, MAX_MARGIN_BYTES) * (forViewer ? 2 : 1);
         boolean fits = action == BulkAction.SELECT
                 ? wanted <= share * (forViewer ? 1 : 2) && disk.spare() >= margin

@@ -28,6 +28,11 @@ public interface DiskSpace {
      * @param archiveLimit the size to which the archives may grow
      */
     default long roomForSelections(long archiveLimit) {
+        return lastingRoomForSelections();
+    }
+
+    /** The part of {@link #roomForSelections} that stays when messages fill the disk. */
+    default long lastingRoomForSelections() {
         return UNKNOWN_ROOM_FOR_SELECTIONS;
     }
 

@@ -83,7 +83,12 @@ final class BundledDiskSpace implements DiskSpace {
     @Override
     public long roomForSelections(long archiveLimit) {
         long spareWithoutSelections = spare() + selectionBytes - selectionsInReserve();
-        return disk.reserve() / 8 + Math.max(0, spareWithoutSelections / 2 - archiveLimit) / 2;
+        return lastingRoomForSelections() + Math.max(0, spareWithoutSelections / 2 - archiveLimit) / 2;
+    }
+
+    @Override
+    public long lastingRoomForSelections() {
+        return disk.reserve() / 8;
     }
 
     @Override
@@ -93,7 +98,7 @@ final class BundledDiskSpace implements DiskSpace {
 
     /** This space counts as free, so that neither the archives nor sends have less because of it. */
     private long selectionsInReserve() {
-        return Math.min(selectionBytes, disk.reserve() / 8);
+        return Math.min(selectionBytes, lastingRoomForSelections());
     }
 
     @Override

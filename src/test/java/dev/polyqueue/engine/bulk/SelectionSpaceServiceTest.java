@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SelectionSpaceServiceTest {
 
-    /** The room is 300 bytes, and 10 more are wanted. */
+    /** The room is 300 bytes, of which 150 stay when the disk fills, and 10 more are wanted. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
             action | viewer | used | spare | archived | fits
-            SELECT | true   | 90   | 200   | 1        | true
-            SELECT | true   | 91   | 200   | 1        | false
-            SELECT | true   | 0    | 199   | 1        | false
+            SELECT | true   | 40   | 100   | 1        | true
+            SELECT | true   | 41   | 1000  | 1        | false
+            SELECT | true   | 0    | 99    | 1        | false
             SELECT | false  | 190  | 100   | 1        | true
             SELECT | false  | 191  | 100   | 1        | false
             SELECT | false  | 0    | 99    | 0        | false
@@ -37,6 +37,7 @@ class SelectionSpaceServiceTest {
         when(archives.totals()).thenReturn(new ArchiveService.Totals(archived, archived, 1, 0));
         DiskSpace disk = mock();
         when(disk.roomForSelections(anyLong())).thenReturn(300L);
+        when(disk.lastingRoomForSelections()).thenReturn(150L);
         when(disk.spare()).thenReturn(spare);
         SelectionSpaceService space = new SelectionSpaceService(selected, archives, disk);
 

@@ -48,5 +48,9 @@ class BundledDiskSpaceTest {
         set(2_900, 300);
         assertThat(space.roomForSelections(600)).isEqualTo(300);
         assertThat(space.spare()).isGreaterThan(2 * 600);
+        assertThat(space.lastingRoomForSelections()).isEqualTo(100);
+
+        set(0, 0);
+        assertThat(space.roomForSelections(600)).isEqualTo(100);
     }
 }
