@@ -15,6 +15,7 @@ import dev.polyqueue.testing.TestDatabase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +55,8 @@ class SmallDiskIT {
 
     /** The archives give way at 112 MB, and sends are refused at 100. */
     private static final long LITTLE_SPARE_BYTES = 120 << 20;
+
+    private static final long NO_SPARE_BYTES = 60 << 20;
 
     private static SmallDisk disk;
     private static ServerProcess server;
@@ -207,6 +210,34 @@ class SmallDiskIT {
             Files.delete(filler);
             sqs.deleteQueue(delete -> delete.queueUrl(queue));
             disk.resize(200);
+        }
+    }
+
+    @Test
+    void aFullDiskStoresNoSelectionButRunsADeleteTask() throws IOException {
+        String queue = Clients.createQueue(sqs, "crowded");
+        sendWhenAccepted(queue);
+        String console = server.url() + "/_polyqueue/queues/crowded/";
+        Path filler = disk.path().resolve("filler");
+        try (OutputStream out = Files.newOutputStream(filler)) {
+            while (filler.toFile().getUsableSpace() > NO_SPARE_BYTES) {
+                out.write(new byte[1 << 20]);
+            }
+            await().atMost(PATIENCE).until(() -> Clients.gauge(server.url(), "polyqueue_archive_messages") == 0);
+
+            HttpResponse<String> selection =
+                    Http.send(Http.request(console + "selections?account=default&search=nothing")
+                            .POST(BodyPublishers.noBody()));
+            Http.send(Http.request(console + "tasks?account=default")
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString("{\"action\":\"delete\"}")));
+
+            assertThat(selection.statusCode()).isEqualTo(409);
+            assertThat(selection.body()).contains("There is not enough disk space");
+            await().atMost(PATIENCE).until(() -> Clients.messagesIn(sqs, queue) == 0);
+        } finally {
+            Files.delete(filler);
+            sqs.deleteQueue(delete -> delete.queueUrl(queue));
         }
     }
 

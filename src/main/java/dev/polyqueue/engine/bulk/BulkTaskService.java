@@ -141,11 +141,14 @@ public class BulkTaskService {
      *
      * @param owner identifies the user
      * @param filter describes the search. It is only stored, so it must have no message content
+     * @param forViewer see {@link #select}
      * @throws QueueNotFoundException if the queue was deleted meanwhile
+     * @throws ScanAbortedException if there is no room for it
      */
     @Transactional
     public BulkTask createSelection(
-            Queue queue, ConsumerGroup consumerGroup, String owner, Map<String, String> filter) {
+            Queue queue, ConsumerGroup consumerGroup, String owner, Map<String, String> filter, boolean forViewer) {
+        space.require(BulkAction.SELECT, forViewer, filter.toString().length());
         repository.deleteAllByIdInBatch(repository.findIds(queue.id(), BulkAction.SELECT, owner).stream()
                 .skip(MAX_SELECTIONS - 1)
                 .toList());

@@ -173,7 +173,8 @@ class SelectedMessageRepository {
               SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED'))
             """;
 
-    private static final String FILE_BYTES = "SELECT pg_total_relation_size('bulk_message')";
+    private static final String FILE_BYTES =
+            "SELECT pg_total_relation_size('bulk_message') + pg_total_relation_size('bulk_task')";
 
     private static final RowMapper<Long> ID = (row, _) -> row.getLong("id");
 
@@ -271,7 +272,7 @@ class SelectedMessageRepository {
                 .list();
     }
 
-    /** The disk space that all stored positions take, including the deleted ones that await a vacuum. */
+    /** The disk space that all tasks and their positions take, including the deleted ones that await a vacuum. */
     long fileBytes() {
         return jdbc.sql(FILE_BYTES).query(Long.class).single();
     }

@@ -29,7 +29,7 @@ class SelectionSpaceService {
     }
 
     /**
-     * Checks that there is room for more positions. Call it in the transaction that stores them.
+     * Checks that there is room for a selection or more positions. Call it in the transaction that stores them.
      *
      * @throws ScanAbortedException if there is none
      */
@@ -44,8 +44,8 @@ class SelectionSpaceService {
                 ? wanted <= share * (forViewer ? 1 : 2) && disk.spare() >= margin
                 : wanted <= share * SHARES || archived.messages() == 0; // a delete must work on a full disk
         if (!fits) {
-            throw new ScanAbortedException("There is not enough disk space to record so many messages. Narrow the"
-                    + " search, or wait until earlier selections have expired");
+            throw new ScanAbortedException("There is not enough disk space to record these messages. Narrow the"
+                    + " search, free up space, or wait until earlier selections have expired");
         }
     }
 

@@ -311,7 +311,7 @@ class SelectionIT {
                 .bean(QueueCache.class)
                 .find(tasks.find(id).orElseThrow().queue())
                 .orElseThrow();
-        BulkTask selection = tasks.createSelection(stored, stored.primary(), "", Map.of());
+        BulkTask selection = tasks.createSelection(stored, stored.primary(), "", Map.of(), false);
         BulkTask delete = tasks.create(stored, stored.primary(), BulkAction.DELETE, null, "");
 
         tasks.fail(selection, "Too slow");

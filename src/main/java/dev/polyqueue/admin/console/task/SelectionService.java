@@ -9,6 +9,7 @@ import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -64,8 +66,12 @@ public class SelectionService {
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
         Map<String, String> stored = redactor.redact(parameters); // only the search itself needs the values
-        return SelectionView.of(selector.recordSelection(
-                () -> tasks.createSelection(queue, chosen, user.id(), stored), queue, chosen, filter, user));
+        Supplier<BulkTask> create = () -> tasks.createSelection(queue, chosen, user.id(), stored, user.isViewer());
+        try {
+            return SelectionView.of(selector.recordSelection(create, queue, chosen, filter, user));
+        } catch (ScanAbortedException noRoom) {
+            throw InvalidRequestException.conflict(String.valueOf(noRoom.getMessage()));
+        }
     }
 
     SelectionView show(QueueReference reference, String id) {
