@@ -32,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -198,9 +197,15 @@ final class TaskMessageSelector {
                     tasks.start(task.id(), null);
                 }
             }
+        } catch (ScanAbortedException aborted) {
+            log.warn(
+                    "Cannot select the messages for a task of {}: {}",
+                    task.queue().name(),
+                    aborted.getMessage());
+            tasks.fail(task, aborted.getMessage());
         } catch (RuntimeException e) {
             log.warn("Cannot select the messages for a task of {}", task.queue().name(), e);
-            tasks.fail(task, reason(e));
+            tasks.fail(task, Outage.of(e) == Outage.DISK_FULL ? Outage.explain(e) : null);
         } finally {
             begun.countDown();
             turns(forViewer).release();
@@ -209,12 +214,5 @@ final class TaskMessageSelector {
 
     private Semaphore turns(boolean forViewer) {
         return forViewer ? viewerTurns : operatorTurns;
-    }
-
-    private static @Nullable String reason(RuntimeException failure) {
-        if (failure instanceof ScanAbortedException) {
-            return failure.getMessage();
-        }
-        return Outage.of(failure) == Outage.DISK_FULL ? Outage.explain(failure) : null;
     }
 }

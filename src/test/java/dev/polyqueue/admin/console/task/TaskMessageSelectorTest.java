@@ -17,11 +17,13 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.security.ConsoleUser;
 import dev.polyqueue.security.keys.Role;
+import dev.polyqueue.testing.LogCapture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TaskMessageSelectorTest {
 
@@ -32,6 +34,9 @@ class TaskMessageSelectorTest {
     private final List<Runnable> running = new ArrayList<>();
     private final TaskMessageSelector selector = new TaskMessageSelector(
             tasks, scanner, mock(), new DatabaseTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO), running::add);
+
+    @RegisterExtension
+    final LogCapture log = new LogCapture(TaskMessageSelector.class);
 
     private void select(Role role) {
         selector.recordSelection(() -> task, mock(), mock(), all, new ConsoleUser("ada", role));
@@ -71,5 +76,7 @@ class TaskMessageSelectorTest {
         running.getFirst().run();
 
         verify(tasks).fail(task, "Too slow");
+        assertThat(log.lines()).anyMatch(line -> line.endsWith("Too slow"));
+        assertThat(log.warningsWithStackTrace()).noneMatch(line -> line.endsWith("Too slow"));
     }
 }
