@@ -48,7 +48,13 @@ declare global {
   /** The properties of everything that shows a part of a queue. */
   interface QueueProps {
     api: import('../../src/main/resources/static/console/api.js').QueueApi;
-    route: { queue: Pick<Queue, 'api' | 'account' | 'region' | 'key'>; message?: string; filters: Filters };
+    route: {
+      queue: Pick<Queue, 'api' | 'account' | 'region' | 'key'>;
+      message?: string;
+      /** The key of the message that the send form begins with. */
+      original?: string;
+      filters: Filters;
+    };
     queue: Queue;
     /** The consumer group whose messages are shown. */
     group: ConsumerGroup;

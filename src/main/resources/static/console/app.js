@@ -60,7 +60,7 @@ class ErrorBoundary extends Component {
 }
 
 /** The part of a route that decides which forms are shown. */
-const place = ({ filters, ...path }) => JSON.stringify([path, filters.view, filters.from]);
+const place = ({ filters, ...path }) => JSON.stringify([path, filters.view]);
 
 class App extends Component {
   state = { route: current() };

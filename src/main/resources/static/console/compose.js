@@ -46,12 +46,12 @@ export class ComposePanel extends Component {
   /** @type {Query<Message | undefined>} */
   original = new Query(this, (before) => {
     const { route, seen } = this.props;
-    return route.filters.from ? readMessage(this.props, route.filters.from, before ?? seen) : undefined;
+    return route.original ? readMessage(this.props, route.original, before ?? seen) : undefined;
   });
 
   render() {
     const { queue, route } = this.props;
-    const { from, ...filters } = route.filters;
+    const { original: from, filters } = route;
     const original = this.original.data;
     const title = from ? 'Edit and resend' : 'Send a message';
     return article(

@@ -520,8 +520,8 @@ function isSame(key, other) {
   return key.split('.')[2] === other?.split('.')[2];
 }
 
-/** Identifies the list that a route shows. The send form's original is no part of it. */
-const listed = ({ filters }) => JSON.stringify({ ...filters, from: undefined });
+/** Identifies the list that a route shows. */
+const listed = ({ filters }) => JSON.stringify(filters);
 
 /**
  * Updates the rows without moving them, and counts the new ones. A missing row may only have been pushed to the next

@@ -143,7 +143,7 @@ export class MessagePanel extends Component {
         a(
           {
             class: 'button',
-            href: address({ queue, message: NEW, filters: { ...filters, from: key } }),
+            href: address({ queue, message: NEW, original: key, filters }),
             onClick: () => edit(message),
           },
           'Edit and resend',

@@ -158,13 +158,13 @@ export class QueueScreen extends Component {
    * @param {QueueProps} props
    */
   panel(props) {
-    const { message, filters } = props.route;
+    const { message, original } = props.route;
     const { edited } = this.state;
     return message === IMPORT
       ? !server.readOnly && h(ImportPanel, props)
       : message === NEW
         ? !server.readOnly &&
-          h(ComposePanel, { ...props, key: filters.from, seen: edited?.key === filters.from ? edited : undefined })
+          h(ComposePanel, { ...props, key: original, seen: edited?.key === original ? edited : undefined })
         : h(MessagePanel, { ...props, key: message, edit: (shown) => this.setState({ edited: shown }) });
   }
 

@@ -9,18 +9,20 @@ const SCREENS = ['new', 'topics', 'diagram', 'tail', 'search', 'server', 'test']
 
 /**
  * Parses the address: `#/`, another screen such as `#/test`, `#/topics/SNS/account/region/topic`,
- * `#/SQS/account/region/queue` or `#/SQS/account/region/queue/message`, with filters after `?`.
+ * `#/SQS/account/region/queue`, `#/SQS/account/region/queue/message` or `#/SQS/account/region/queue/new/original`,
+ * with filters after `?`. Links pass the filters on, so what a side panel is about belongs in the path.
  */
 export function current() {
   const [path, query] = location.hash.slice(1).split('?');
   const parts = path.split('/').slice(1).map(decodeURIComponent);
   const screen = SCREENS.includes(parts[0]) ? parts.shift() : undefined;
-  const [api, account, region, key, message] = parts;
+  const [api, account, region, key, message, original] = parts;
   return {
     screen,
     topic: screen && key ? { api, account, region, name: key } : undefined,
     queue: !screen && key ? { api, account, region, key } : undefined,
     message,
+    original,
     filters: Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value)),
   };
 }
@@ -34,12 +36,13 @@ export function current() {
  *   topic?: { api: string, account: string, region: string, name: string },
  *   queue?: QueueProps['route']['queue'],
  *   message?: string,
+ *   original?: string,
  *   filters?: Filters,
  * }} route
  */
-export function address({ screen, topic, queue, message, filters = {} }) {
+export function address({ screen, topic, queue, message, original, filters = {} }) {
   const path = queue
-    ? [queue.api, queue.account, queue.region, queue.key, message]
+    ? [queue.api, queue.account, queue.region, queue.key, message, original]
     : topic
       ? ['topics', topic.api, topic.account, topic.region, topic.name]
       : [screen];

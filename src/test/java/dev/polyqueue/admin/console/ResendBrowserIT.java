@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +57,28 @@ class ResendBrowserIT {
                         .get("source")
                         .stringValue())
                 .isEqualTo("shop");
+    }
+
+    @Test
+    void anAbandonedEditIsNoPartOfTheNextMessage() {
+        client.createDeadLetters("orders", "failed", "poison");
+        openMessage("failed");
+
+        for (String elsewhere : List.of(".list a.row", ".tabs a:nth-child(2)")) {
+            edit();
+            pages.seeText("Delete the original after sending");
+            pages.see(By.cssSelector(elsewhere)).click();
+            pages.seeNoText("Delete the original after sending");
+            pages.see(By.linkText("Send message")).click();
+            pages.seeTexts("article h2", "Send a message");
+            pages.see(By.cssSelector(".list a.row")).click();
+        }
+        pages.see(By.linkText("Send message")).click();
+        pages.fill("Body", "new");
+        pages.press("Send");
+
+        pages.seeText("Sent.");
+        assertThat(client.bodies("failed")).containsExactlyInAnyOrder("poison", "new");
     }
 
     @Test

@@ -161,7 +161,7 @@ class WebPagesIT {
         String console = "http://localhost:" + port + "/console/?%s#/SQS/000000000000/us-east-1/" + name + "/%s";
         String key = URLEncoder.encode("../../../.." + queue + "?Action=PurgeQueue&a=", StandardCharsets.UTF_8);
 
-        for (String link : List.of(console.formatted("show", key), console.formatted("edit", "new?from=" + key))) {
+        for (String link : List.of(console.formatted("show", key), console.formatted("edit", "new/" + key))) {
             browser.driver().get(link);
             browser.await().until(driver -> browser.driver().executeScript("""
                     return performance.getEntriesByType('resource').some(request => request.name.includes('PurgeQueue'))
