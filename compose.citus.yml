@@ -4,7 +4,8 @@
 x-citus: &citus
   image: docker.io/citusdata/citus:13.2.0 # the version that the Citus tests have passed with
   # Moving shards requires logical replication. The short interval completes interrupted commits soon after a crash.
-  command: postgres -c max_connections=300 -c wal_level=logical -c citus.recover_2pc_interval=5s
+  # Deleted messages keep their space until a vacuum.
+  command: postgres -c max_connections=300 -c wal_level=logical -c citus.recover_2pc_interval=5s -c autovacuum_naptime=5s
   environment:
     # The image creates the extension in this database
     POSTGRES_DB: polyqueue

@@ -5,6 +5,7 @@
 services:
   postgres:
     image: docker.io/library/postgres:18 # 19 cannot open the volumes that 18 wrote
+    command: postgres -c autovacuum_naptime=5s # deleted messages keep their space until a vacuum
     environment:
       POSTGRES_DB: polyqueue
       POSTGRES_USER: polyqueue

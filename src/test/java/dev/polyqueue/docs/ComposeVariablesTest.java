@@ -34,6 +34,13 @@ class ComposeVariablesTest {
         assertThat(file).content().contains("POLYQUEUE_QUEUES: optional:${QUEUES_NAME:+${QUEUES_NAME}=}/mnt/");
     }
 
+    /** With PostgreSQL's default of a minute, an archive's files grow far beyond its limit. */
+    @ParameterizedTest
+    @ValueSource(strings = {"docker-compose.yml", "compose.citus.yml"})
+    void theDatabaseIsVacuumedAsOftenAsTheBundledOne(Path file) {
+        assertThat(file).content().containsPattern("command: [^#]*postgres [^#]*-c autovacuum_naptime=5s");
+    }
+
     @Test
     void withKeysTheDatabaseNeedsAPasswordOfItsOwn() throws IOException {
         JsonNode services = JsonMapper.shared()
