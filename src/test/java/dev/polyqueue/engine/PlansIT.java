@@ -308,10 +308,19 @@ class PlansIT {
     /** The parameters of those statements, by value. A parameter that is an array gets one element. */
     private static final Map<String, List<String>> ARGUMENTS = Map.of(
             "0", List.of("after", "bucket", "expiredUntil", "sentAfter", "startReadyAt", "startSequence"),
-            "1", List.of("consumerGroupId", "firstSequence", "position", "queueId", "queueIds", "receives", "sequence"),
+            "1",
+                    List.of(
+                            "consumerGroupId",
+                            "firstSequence",
+                            "originId",
+                            "position",
+                            "queueId",
+                            "queueIds",
+                            "receives",
+                            "sequence"),
             "10", List.of("lastSequence", "limit", "maxReceives", "perGroup", "wanted"),
             "1500", List.of("channel", "last", "messageGroup"),
-            "2000", List.of("now"),
+            "2000", List.of("now", "requestedAt"),
             "5000", List.of("lookAhead", "maxBytes", "newestId", "retention", "until"),
             "true", List.of("anyQueue"),
             "FIFO", List.of("kind"),
@@ -444,6 +453,34 @@ class PlansIT {
             assertThat(jdbc.queryForObject(
                             "SELECT pg_stat_get_xact_blocks_fetched('delivery_pkey'::regclass)", Long.class))
                     .isBetween(1L, 50L);
+        }
+    }
+
+    /** All dead letters count as received. With little memory, 10,000 are too many to hash, as a million always are. */
+    @Test
+    void aReplayReadsTheDeadLettersOnlyOnceToLookForItsEarlierOnes() throws Exception {
+        assumeFalse(PostgresChoice.isCitus(), "Nothing is distributed here");
+        TestDatabase database = newDatabaseWithTables();
+        database.jdbc().execute("""
+                INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count)
+                SELECT 1, 1, -1, n, n, 1, 1 FROM generate_series(1, 10000) AS n;
+                INSERT INTO replay_record (queue_id, consumer_group_id, origin_id, replay_key, sent_at, recorded_at)
+                SELECT 1, 1, 1, n, 1, 1 FROM generate_series(10000, 10020) AS n;
+                ANALYZE delivery
+                """);
+        String text = STATEMENTS.get("ReplayRepository.ALREADY_REPLAYED");
+
+        try (Connection connection = connect(database.url(), database.user(), database.password())) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+            jdbc.execute("SET work_mem = '64kB'; SET plan_cache_mode = force_custom_plan");
+            jdbc.execute("PREPARE statement AS " + numbered(text));
+            connection.setAutoCommit(false);
+
+            assertThat(jdbc.queryForList("EXECUTE statement(" + arguments(text) + ")", Long.class))
+                    .containsExactly(1L);
+            assertThat(jdbc.queryForObject(
+                            "SELECT pg_stat_get_xact_tuples_returned('delivery_pkey'::regclass)", Long.class))
+                    .isBetween(10_000L, 20_000L);
         }
     }
 

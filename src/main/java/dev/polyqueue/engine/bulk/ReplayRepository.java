@@ -74,6 +74,9 @@ class ReplayRepository {
     /**
      * For a standard queue. Deliveries have no index on their ID, so it looks where the replay was sent to, where it
      * was last moved to, and among the received messages. In OCI, that move can be from before a redrive.
+     *
+     * <p>All dead letters count as received, so they can be too many to hash. The array reads them at most once, and
+     * {@code IS TRUE} makes PostgreSQL hash the few records instead of joining them.
      */
     private static final String ALREADY_REPLAYED = MessageSql.expand("""
             SELECT key.origin_id FROM ${withReplays}
@@ -91,14 +94,16 @@ class ReplayRepository {
                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                      AND bucket = moved.bucket AND visible_at = moved.visible_at AND id = replay.replay_key
                    LIMIT 1)
-               OR replay.replay_key IN (
-                   SELECT id FROM delivery
-                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND bucket IN (${receivedBucket}, ${groupedReceivedBucket})
-                   UNION ALL
-                   SELECT id FROM delivery
-                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                     AND receive_count > 0 AND (bucket >= 0 OR channel IS NOT NULL))
+               OR replay.replay_key = ANY (ARRAY(
+                   SELECT id FROM (
+                     SELECT id FROM delivery
+                     WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                       AND bucket IN (${receivedBucket}, ${groupedReceivedBucket})
+                     UNION ALL
+                     SELECT id FROM delivery
+                     WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                       AND receive_count > 0 AND (bucket >= 0 OR channel IS NOT NULL)) AS received
+                   WHERE (id IN (SELECT replay_key FROM ${withReplays})) IS TRUE))
             """, REPLAYS);
 
     private static final String ALREADY_REPLAYED_FIFO = MessageSql.expand("""
