@@ -46,10 +46,13 @@ const ACTIONS = {
 
 /** @param {Queue} queue */
 function meaning(action, number, queue, isArchived) {
+  if (action === 'delete' && isArchived) {
+    return 'A message and its archived replays are deleted together. This cannot be undone.';
+  }
   return action === 'release' && queue.fifo
     ? `All messages in flight in a ${groupWords(queue.api).one} are released together. Consumers can then receive` +
         ' them in order, even if another consumer is still processing them.'
-    : ACTIONS[action].meaning(number === 1 ? 'it' : 'them', isArchived ? 0 : queue.archive.period);
+    : ACTIONS[action].meaning(number === 1 ? 'it' : 'them', queue.archive.period);
 }
 
 export const actionName = (action) => ACTIONS[action].name;

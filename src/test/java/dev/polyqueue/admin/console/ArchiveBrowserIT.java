@@ -109,7 +109,7 @@ class ArchiveBrowserIT {
         pages.press("Replay all");
         pages.seeText("except those that were removed in the console");
         pages.press("Cancel");
-        deleteTicked("This cannot be undone.");
+        deleteTicked("A message and its archived replays are deleted together. This cannot be undone.");
 
         pages.seeText("No archived messages");
     }
