@@ -64,7 +64,8 @@ final class ArchivingQueue implements AutoCloseable {
 
     private static final String GROUP = "Ada";
 
-    final ConsoleClient client = new ConsoleClient(TestServer.shared());
+    final ConsoleClient client;
+    private final String serverUrl;
     private final Kind kind;
     private String key;
     private final @Nullable QueueClient oci;
@@ -72,7 +73,7 @@ final class ArchivingQueue implements AutoCloseable {
     private boolean readsDeadLetterGroup;
 
     ArchivingQueue(Kind kind) {
-        this(kind, kind.file);
+        this(TestServer.shared(), kind, kind.file);
     }
 
     /** Has one dead letter, and stands for its dead-letter queue. In OCI Queue, that is the group orders-dlq. */
@@ -91,7 +92,7 @@ final class ArchivingQueue implements AutoCloseable {
                         kind,
                         "name: shop, QueueType: fifo, DlqPolicy: {DeadLetterTargetQueue: orders, MaxReceiveCount: 1}");
         };
-        ArchivingQueue queue = new ArchivingQueue(kind, file);
+        ArchivingQueue queue = new ArchivingQueue(TestServer.shared(), kind, file);
         String target = queue.key;
         queue.key = queue.oci == null ? target.replace("orders", "shop") : target;
         queue.send(body);
@@ -105,6 +106,10 @@ final class ArchivingQueue implements AutoCloseable {
 
     /** Its messages become dead letters after one receive. Each is then in {@link #deadLetters}. */
     static ArchivingQueue withOneAttempt(Kind kind) {
+        return withOneAttempt(TestServer.shared(), kind);
+    }
+
+    static ArchivingQueue withOneAttempt(TestServer server, Kind kind) {
         String file = switch (kind) {
             case SQS, SQS_FIFO ->
                 """
@@ -122,7 +127,7 @@ final class ArchivingQueue implements AutoCloseable {
                 kind.file.replace(
                         "}]}", ", DlqPolicy: {DeadLetterTargetQueue: dead, MaxReceiveCount: 1}}, {name: dead}]}");
         };
-        return new ArchivingQueue(kind, file);
+        return new ArchivingQueue(server, kind, file);
     }
 
     /** Like {@link #path}, for the dead letters of a queue {@link #withOneAttempt}. */
@@ -134,16 +139,19 @@ final class ArchivingQueue implements AutoCloseable {
         return kind.file.replace("]}", ", {" + source + "}]}");
     }
 
-    private ArchivingQueue(Kind kind, String file) {
-        String url = TestServer.shared().url();
+    private ArchivingQueue(TestServer server, Kind kind, String file) {
+        this.client = new ConsoleClient(server);
+        this.serverUrl = server.url();
         this.kind = kind;
         client.declare(file);
         client.clock("freeze", "{}");
         key = client.get("/" + (kind == Kind.SQS_FIFO ? "orders.fifo" : "orders"))
                 .get("key")
                 .stringValue();
-        oci = kind.api().equals("OCI") ? Clients.data(url, Clients.caller(Tenancies.named(client.account))) : null;
-        mns = kind.api().equals("MNS") ? Mns.client(url, SignVersion.V4, client.account, "secret") : null;
+        oci = kind.api().equals("OCI")
+                ? Clients.data(serverUrl, Clients.caller(Tenancies.named(client.account)))
+                : null;
+        mns = kind.api().equals("MNS") ? Mns.client(serverUrl, SignVersion.V4, client.account, "secret") : null;
     }
 
     /** A path of the console's API, below the queue. */
@@ -158,8 +166,7 @@ final class ArchivingQueue implements AutoCloseable {
     }
 
     private dev.polyqueue.api.mns.conformance.TestQueue mnsQueue() {
-        return new dev.polyqueue.api.mns.conformance.TestQueue(
-                mns.getQueueRef(key), key, new RawMns(TestServer.shared().url()));
+        return new dev.polyqueue.api.mns.conformance.TestQueue(mns.getQueueRef(key), key, new RawMns(serverUrl));
     }
 
     void send(String... bodies) {
