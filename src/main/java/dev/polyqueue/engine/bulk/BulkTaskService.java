@@ -215,6 +215,12 @@ public class BulkTaskService {
                 .toList();
     }
 
+    /** The given IDs, and the origins of those that belong to replays in a consumer group or its dead letters. */
+    @Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public Set<Long> withQueuedOrigins(Queue queue, ConsumerGroup consumerGroup, Set<Long> ids) {
+        return replays.withQueuedOrigins(queue, consumerGroup, ids);
+    }
+
     /** Reports that all messages are selected. */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public void selected(BulkTask task) {

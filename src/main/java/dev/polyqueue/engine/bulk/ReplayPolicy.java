@@ -77,6 +77,15 @@ class ReplayPolicy {
         return queued.among(operation.queue(), operation.consumerGroup(), positions);
     }
 
+    /** The given IDs, and the origins of those that belong to replays in a consumer group or its dead letters. */
+    Set<Long> withQueuedOrigins(Queue queue, ConsumerGroup group, Set<Long> ids) {
+        Set<Long> all = new HashSet<>(ids);
+        for (Place place : withDeadLetters(new Place(queue, group))) {
+            all.addAll(queued.originsOf(place.queue, place.group, ids));
+        }
+        return all;
+    }
+
     /** Tells the archives that an operator has deleted replays, including those where dead letters came from. */
     void recordRemoval(BulkOperation operation, List<QueuedReplay> removed) {
         if (!removed.isEmpty()) {
@@ -92,14 +101,19 @@ class ReplayPolicy {
 
     /** The consumer group, and those that its messages can move to or return from, in the order to search them. */
     private List<Place> placesOfCopies(Place own, List<Candidate> messages) {
+        List<Place> places = new ArrayList<>(withDeadLetters(own));
+        sources(own, messages.stream().map(Candidate::source)).forEach(places::add);
+        if (places.size() > 1) {
+            places.add(own); // a copy may have moved there during the search
+        }
+        return places;
+    }
+
+    private List<Place> withDeadLetters(Place own) {
         List<Place> places = new ArrayList<>();
         Set<Integer> seen = new HashSet<>();
         for (Place next = own; next != null && seen.add(next.group.id()); next = deadLettersOf(next)) {
             places.add(next);
-        }
-        sources(own, messages.stream().map(Candidate::source)).forEach(places::add);
-        if (places.size() > 1) {
-            places.add(own); // a copy may have moved there during the search
         }
         return places;
     }

@@ -111,6 +111,28 @@ class ReplayIT {
         }
     }
 
+    /** Older releases made no record of a dead letter, so its message can have a second replay. */
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "OCI", "MNS"})
+    void aMessageIsSkippedWhileAReplayWaitsThatARedrivenOneHasOvertaken(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.replay("");
+            String earlier = deadLetter(queue);
+            TestServer.shared().database().jdbc().update("""
+                    DELETE FROM replay_record WHERE queue_id IN (SELECT id FROM queue WHERE account = ?)""", queue.client.account);
+            assertThat(queue.replay("")).containsExactly(1, 0);
+            Held later = queue.receive().getFirst();
+            redrive(queue, earlier);
+            assertThat(queue.consume()).containsExactly("a");
+
+            assertThat(queue.replay("")).containsExactly(0, 1);
+            later.delete().run();
+            assertThat(queue.replay("")).containsExactly(1, 0);
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"SQS", "SQS_FIFO", "MNS", "MNS_FIFO"})
     void aDeadReplayCountsAfterAPurgeOfItsSourceButNotOfItsOwnQueue(Kind kind) {
@@ -140,6 +162,22 @@ class ReplayIT {
             assertThat(queue.replay("outcome=removed")).containsExactly(1, 0);
             assertThat(queue.consume()).containsExactly("a");
             assertThat(queue.replay("")).containsExactly(1, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theIdOfADeadReplaySparesItsOriginal(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("a", "b");
+            queue.consume();
+            queue.replay("bodyContains=a");
+            deadLetter(queue);
+            String id =
+                    queue.client.listed("id", queue.deadLetters("/messages")).getFirst();
+
+            assertThat(queue.run(queue.select("delete", "except=" + id))).containsExactly(1, 0);
+            assertThat(queue.archived("")).containsExactly("a");
         }
     }
 
@@ -248,6 +286,25 @@ class ReplayIT {
             assertThat(queue.replay(replay)).containsExactly(1, 0);
             assertThat(queue.replay("")).as("all").containsExactly(0, 1);
             assertThat(queue.replay(original)).as("the other period").containsExactly(0, 1);
+            assertThat(queue.consume()).containsExactly("a");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaitingReplayCountsAfterItsRowHasLeftTheArchive(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send("a");
+            queue.consume();
+            queue.advance("10070m"); // ten minutes less than the archive's period
+            String original = "finishedBefore=" + queue.now();
+            queue.replay("");
+            queue.consume();
+            assertThat(queue.replay(original)).containsExactly(1, 0);
+            queue.advance("20m");
+            assertThat(queue.archivedCount()).isOne();
+
+            assertThat(queue.replay("")).containsExactly(0, 1);
             assertThat(queue.consume()).containsExactly("a");
         }
     }

@@ -45,6 +45,23 @@ class ReplayOriginIT {
 
     @ParameterizedTest
     @EnumSource
+    void theIdOfAWaitingReplaySparesItsOriginalAndNoOther(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send("a", "b", "c");
+            queue.consume();
+            queue.replay("");
+            List<String> waiting = queue.client.listed("id", queue.path("/messages?order=oldest"));
+            queue.receive();
+
+            queue.run(queue.select("delete", "except=" + waiting.get(0) + "," + waiting.get(1)));
+            assertThat(queue.archived("")).containsExactlyInAnyOrder("a", "b");
+            queue.run(queue.task("delete", "selection=" + selectArchive(queue) + "&except=" + waiting.get(1)));
+            assertThat(queue.archived("")).containsExactly("b");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aMessageWhoseWaitingReplayWasRemovedReturnsOnlyIfAskedFor(Kind kind) {
         try (ArchivingQueue queue = replayedOnce(kind)) {
             String id = archived(queue, "id", "a").getFirst();

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -23,10 +24,12 @@ public final class DeadLetterCauseFinder {
 
     private final ApiRegistry apis;
     private final MessageSearchService search;
+    private final BulkTaskService tasks;
 
-    DeadLetterCauseFinder(ApiRegistry apis, MessageSearchService search) {
+    DeadLetterCauseFinder(ApiRegistry apis, MessageSearchService search, BulkTaskService tasks) {
         this.apis = apis;
         this.search = search;
+        this.tasks = tasks;
     }
 
     /**
@@ -37,15 +40,19 @@ public final class DeadLetterCauseFinder {
     public ConsoleMessageFilter filter(Map<String, String> parameters, Queue queue, ConsumerGroup group) {
         Map<String, String> others = new HashMap<>(parameters);
         BiPredicate<Message, ConsumerGroup> hasCause = condition(others.remove("cause"));
-        Set<Long> excepted = excepted(parameters, queue, group);
-        return ConsoleMessageFilter.of(others, apis.of(queue))
-                .and(message -> hasCause.test(message, group) && !message.isOrRepeats(excepted));
+        ConsoleMessageFilter filter = ConsoleMessageFilter.of(others, apis.of(queue));
+        Set<Long> excepted = excepted(parameters, queue, group, filter.isOfArchive());
+        return filter.and(message -> hasCause.test(message, group) && !message.isOrRepeats(excepted));
     }
 
-    /** The IDs in the parameter {@code except}. An archived replay's ID also stands for its origin. */
-    public Set<Long> excepted(Map<String, String> parameters, Queue queue, ConsumerGroup group) {
+    /** The IDs in the parameter {@code except}. A replay's ID also stands for its origin. */
+    public Set<Long> excepted(Map<String, String> parameters, Queue queue, ConsumerGroup group, boolean inArchive) {
         Set<Long> ids = ConsoleMessageFilter.excluded(parameters.getOrDefault("except", ""), apis.of(queue));
-        return ids.isEmpty() ? ids : search.withOrigins(queue, group, ids);
+        if (ids.isEmpty()) {
+            return ids;
+        }
+        // The queue comes first, so that a replay that finishes meanwhile is found in the archive
+        return search.withOrigins(queue, group, inArchive ? tasks.withQueuedOrigins(queue, group, ids) : ids);
     }
 
     /** @param wanted the value of the parameter {@code cause} */

@@ -121,7 +121,7 @@ public class SelectionService {
                 group,
                 selection.selected(),
                 passed -> tasks.read(selection, archived, passed, SelectionReader.MAX_PER_STEP),
-                causes.excepted(parameters, queue, group));
+                causes.excepted(parameters, queue, group, archived));
     }
 
     /** Reads the messages with the given keys, in the order of sending. */

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -40,6 +41,21 @@ public class QueuedReplayRepository {
             WHERE found.origin IS NOT NULL
             """);
 
+    /** Messages have no index on their ID, so these two read the consumer group's records. Most groups have none. */
+    private static final String ORIGINS = """
+            SELECT origin_id FROM replay_record
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND replay_key = ANY (:id::int8[])
+            """;
+
+    private static final String FIFO_ORIGINS = """
+            SELECT origin_id FROM replay_record AS replay
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND (SELECT id FROM fifo_delivery
+                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                     AND message_group = replay.message_group AND sequence = replay.replay_key
+                   LIMIT 1) = ANY (:id::int8[])
+            """;
+
     /** Where a message is. A standard queue needs the first three values, and a FIFO queue the last two. */
     public record Position(int bucket, long visibleAt, long id, String messageGroup, long sequence) {}
 
@@ -66,6 +82,16 @@ public class QueuedReplayRepository {
                         row.getLong("id"),
                         PackedAttributes.replayOrigin(row.getString("origin")),
                         row.getString("source")))
+                .list();
+    }
+
+    /** The origins of those of a consumer group's messages that are replays. */
+    public List<Long> originsOf(Queue queue, ConsumerGroup group, Collection<Long> ids) {
+        return jdbc.sql(queue.isFifo() ? FIFO_ORIGINS : ORIGINS)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", group.id())
+                .param("id", longs(ids, Long::longValue))
+                .query((row, _) -> row.getLong("origin_id"))
                 .list();
     }
 }
