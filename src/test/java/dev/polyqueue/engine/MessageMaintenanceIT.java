@@ -12,6 +12,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.SharedServer;
@@ -68,9 +69,9 @@ class MessageMaintenanceIT {
         });
 
         assertThat(EngineFixture.bodies(engine.receive(fifo, 10))).containsExactly("young");
-        jdbc.update(
-                "UPDATE fifo_deduplication SET expires_at = ? WHERE deduplication = 'd1'",
-                System.currentTimeMillis() - 1_000);
+        // Not real time: an earlier test may have left an account with a frozen clock on this server
+        long earliest = server.bean(ClockRegistry.class).times().earliest();
+        jdbc.update("UPDATE fifo_deduplication SET expires_at = ? WHERE deduplication = 'd1'", earliest - 1_000);
         removeUntil(
                 maintenance::removeExpiredFifoState,
                 () -> assertThat(rows("fifo_deduplication", fifo)).isEqualTo(1));
