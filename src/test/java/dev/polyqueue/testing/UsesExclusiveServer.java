@@ -7,11 +7,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.AfterEachCallback;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
  * Gives a class or a method the sole use of {@link SharedServer#EXCLUSIVE}, for example to count waiting receivers.
@@ -19,22 +20,40 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@ResourceLock("the exclusive server")
-@ExtendWith(UsesExclusiveServer.Cleanup.class)
+@ExtendWith(UsesExclusiveServer.Turns.class)
 public @interface UsesExclusiveServer {
 
-    /** Runs after the annotated class or method. */
-    final class Cleanup implements AfterAllCallback, AfterEachCallback {
+    /**
+     * Not a {@code ResourceLock}: a test that has waited for one of those holds it, but gets no thread until no other
+     * class is left to start. All users of the server would then run alone, at the end.
+     */
+    final class Turns implements BeforeAllCallback, BeforeEachCallback {
 
+        private static final Semaphore SERVER = new Semaphore(1, true);
+
+        /** JUnit closes the turn after the class or method that took it. A method finds its class's turn. */
         @Override
-        public void afterEach(ExtensionContext context) {
-            if (context.getRequiredTestMethod().isAnnotationPresent(UsesExclusiveServer.class)) {
-                afterAll(context);
-            }
+        public void beforeAll(ExtensionContext context) {
+            context.getStore(Namespace.create(Turns.class)).computeIfAbsent("turn", _ -> takeTurn());
         }
 
         @Override
-        public void afterAll(ExtensionContext context) {
+        public void beforeEach(ExtensionContext context) {
+            beforeAll(context);
+        }
+
+        private static AutoCloseable takeTurn() {
+            SERVER.acquireUninterruptibly();
+            return () -> {
+                try {
+                    resetDefaultAccounts();
+                } finally {
+                    SERVER.release();
+                }
+            };
+        }
+
+        private static void resetDefaultAccounts() {
             String accounts = SharedServer.EXCLUSIVE.get().url() + "/_polyqueue/accounts/default";
             HttpResponse<String> response = Http.send(Http.request(accounts)
                     .header("Content-Type", "application/json")
