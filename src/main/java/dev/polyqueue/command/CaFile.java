@@ -3,6 +3,7 @@ package dev.polyqueue.command;
 import dev.polyqueue.platform.text.TextFile;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -31,6 +32,8 @@ final class CaFile {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             return context.getSocketFactory();
+        } catch (NoSuchFileException missing) {
+            throw new CommandException("Cannot find " + file, missing);
         } catch (IOException | GeneralSecurityException | InvalidPathException | IllegalStateException unreadable) {
             throw new CommandException(
                     "Cannot read PEM certificates from " + file

@@ -120,8 +120,8 @@ record ServerClient(
             return receiver.receive(connection);
         } catch (SSLException failure) {
             throw new CommandException(
-                    "Cannot connect securely to " + url + ": " + failure.getMessage() + ". To trust your own"
-                            + " certificate, add --ca-file <PEM file>",
+                    "Cannot connect securely to " + url + ": " + failure.getMessage()
+                            + (sockets == null ? ". To trust your own certificate, add --ca-file <PEM file>" : ""),
                     failure);
         } catch (IOException failure) {
             throw new CommandException("No answer from " + url + ": " + failure, failure);

@@ -189,9 +189,13 @@ class SurroundingsIT {
         assertThat(CommandRun.of("export", "q", "--url=https://127.0.0.1:" + port, "--ca-file", own)
                         .expect(1))
                 .as("a name that the certificate lacks")
-                .contains("Cannot connect securely");
+                .contains("Cannot connect securely")
+                .doesNotContain("--ca-file");
+        assertThat(CommandRun.of("export", "q", url, "--ca-file", folder.resolve("missing"))
+                        .expect(1))
+                .contains("Cannot find " + folder.resolve("missing"));
         Path binary = Files.write(folder.resolve("binary"), certificate.certificate.getEncoded());
-        for (Path wrong : List.of(key, binary, folder.resolve("missing"))) {
+        for (Path wrong : List.of(key, binary)) {
             assertThat(CommandRun.of("export", "q", url, "--ca-file", wrong).expect(1))
                     .contains("Cannot read PEM certificates from " + wrong);
         }
