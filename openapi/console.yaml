@@ -1667,7 +1667,7 @@ paths:
       description: |-
         Selects those that match now, like `listMessages`, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. So are messages in flight, unless you release them or delete them with `state=inFlight`. They count as `changed` before the task starts. Both `showTask` and `showQueue` report the progress.
 
-        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one, and are excepted and deleted together. It is skipped while a replay of it is in the queue or its dead letters, or a later one waits in its FIFO group. If it or its latest replay was removed in the console, it needs `outcome=removed`.
+        A replay sends archived messages to their own consumer group again, as new messages, in the order in which they were first sent. A message and its archived replays count as one, and are excepted and deleted together. Both actions skip it while a replay of it is in the queue or its dead letters. A replay also skips it while a later one waits in its FIFO group. If it or its latest replay was removed in the console, it needs `outcome=removed`.
       operationId: createTask
       parameters:
       - name: queue

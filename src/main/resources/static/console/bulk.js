@@ -63,7 +63,7 @@ export function outcome(action, { done, changed, withoutSource }, isArchived = f
     action === 'replay'
       ? 'had been replayed already or removed, would have broken a FIFO order, or had left the archive'
       : isArchived
-        ? 'had already left the archive'
+        ? 'had already left the archive, or whose replay is still in a queue'
         : 'consumers had received, or that had been moved or deleted';
   return [
     `${ACTIONS[action].done} ${messages(done)}.`,

@@ -67,7 +67,7 @@ record TaskState(JsonNode json) {
             return "replayed already, deleted by an operator, behind a later FIFO replay, or no longer in the archive";
         }
         return json.path("archived").asBoolean()
-                ? "no longer in the archive"
+                ? "no longer in the archive, or its replay is still in a queue"
                 : "in flight, or received or gone since the selection";
     }
 

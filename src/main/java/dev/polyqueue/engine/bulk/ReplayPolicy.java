@@ -46,12 +46,22 @@ class ReplayPolicy {
     /** The origins that must not be sent now, because they would arrive twice or out of their FIFO order. */
     Set<Long> heldBack(BulkOperation operation, List<Archived> messages) {
         List<Candidate> candidates = replays.candidates(operation, messages);
-        Set<Long> origins = new HashSet<>();
-        for (Place place : placesOfCopies(new Place(operation.queue(), operation.consumerGroup()), candidates)) {
-            origins.addAll(replays.alreadyReplayed(place.queue, place.group, candidates, operation.requestedAt()));
-        }
+        Set<Long> origins = queuedOrSentSince(operation.requestedAt(), operation, candidates);
         if (operation.queue().isFifo()) {
             origins.addAll(replays.overtaken(operation, candidates));
+        }
+        return origins;
+    }
+
+    /** The origins with a replay in the queue or among its dead letters. Deleting from the archive skips them. */
+    Set<Long> stillQueued(BulkOperation operation, List<Archived> messages) {
+        return queuedOrSentSince(Long.MAX_VALUE, operation, replays.candidates(operation, messages));
+    }
+
+    private Set<Long> queuedOrSentSince(long time, BulkOperation operation, List<Candidate> candidates) {
+        Set<Long> origins = new HashSet<>();
+        for (Place place : placesOfCopies(new Place(operation.queue(), operation.consumerGroup()), candidates)) {
+            origins.addAll(replays.alreadyReplayed(place.queue, place.group, candidates, time));
         }
         return origins;
     }

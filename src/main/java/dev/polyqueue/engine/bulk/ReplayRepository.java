@@ -56,10 +56,13 @@ class ReplayRepository {
               LIMIT 1 FOR UPDATE) AS found
             """, SELECTED);
 
+    /** Includes messages that were replayed since their selection. */
     private static final String CANDIDATES = MessageSql.expand("""
             SELECT key.number, found.bucket, found.message_group, found.source FROM ${selected}
             CROSS JOIN LATERAL (
-              SELECT bucket, message_group, source FROM archived_message WHERE ${isSelected} LIMIT 1) AS found
+              SELECT bucket, message_group, source FROM archived_message
+              WHERE queue_id = :queueId AND archive_id = :archiveId AND finished_at = key.finished_at AND id = key.id
+              LIMIT 1) AS found
             """, SELECTED);
 
     /** Joins each origin with the records of its replays, and leaves out those that have none. */
@@ -165,7 +168,7 @@ class ReplayRepository {
     private static final RowMapper<Long> ORIGIN = (row, _) -> row.getLong("origin_id");
 
     /**
-     * An archived message that is as it was selected.
+     * A selected message that is still in the archive.
      *
      * @param source the name of the queue that it was dead-lettered from, or null
      */

@@ -53,10 +53,11 @@ class ReplayOriginIT {
             List<String> waiting = queue.client.listed("id", queue.path("/messages?order=oldest"));
             queue.receive();
 
-            queue.run(queue.select("delete", "except=" + waiting.get(0) + "," + waiting.get(1)));
-            assertThat(queue.archived("")).containsExactlyInAnyOrder("a", "b");
-            queue.run(queue.task("delete", "selection=" + selectArchive(queue) + "&except=" + waiting.get(1)));
-            assertThat(queue.archived("")).containsExactly("b");
+            assertThat(queue.run(queue.select("delete", "except=" + waiting.get(0) + "," + waiting.get(1))))
+                    .containsExactly(0, 1);
+            assertThat(queue.run(
+                            queue.task("delete", "selection=" + selectArchive(queue) + "&except=" + waiting.get(1))))
+                    .containsExactly(0, 2);
         }
     }
 
@@ -109,6 +110,26 @@ class ReplayOriginIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aMessageIsNotReportedAsErasedWhileItsReplayCanReturnToTheArchive(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send("a", "b");
+            queue.consume();
+            String id = archived(queue, "id", "a").getFirst();
+            String keyBeforeTheReplay = archived(queue, "key", "a").getFirst();
+            queue.replay("search=" + id);
+
+            assertThat(act(queue, "delete", keyBeforeTheReplay)).isZero();
+            assertThat(queue.run(queue.select("delete", ""))).containsExactly(1, 1);
+            assertThat(queue.archived("")).containsExactly("a");
+
+            assertThat(queue.consume()).containsExactly("a");
+            assertThat(queue.run(queue.select("delete", "search=" + id))).containsExactly(1, 0);
+            assertThat(queue.replay("")).containsExactly(0, 0);
+        }
+    }
+
     @Test
     void aMessageIsErasedByItsIdWhenOnlyItsReplayIsLeft() {
         try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
@@ -146,8 +167,9 @@ class ReplayOriginIT {
             queue.run(queue.task("delete", ""));
 
             assertThat(queue.replay("")).containsExactly(2, 0);
+            queue.consume();
             act(queue, "delete", key);
-            assertThat(queue.archived("")).containsExactlyInAnyOrder("b", "b", "stranger");
+            assertThat(queue.archived("")).containsExactlyInAnyOrder("b", "b", "b", "stranger");
         }
     }
 
