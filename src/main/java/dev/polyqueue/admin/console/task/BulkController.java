@@ -63,9 +63,10 @@ class BulkController {
      * {@code changed} before the task starts. Both {@code showTask} and {@code showQueue} report the progress.
      *
      * <p>A replay sends archived messages to their own consumer group again, as new messages, in the order in which
-     * they were first sent. A message and its archived replays count as one, and are excepted and deleted together. It
-     * is skipped while a replay of it is in the queue or its dead letters, or a later one waits in its FIFO group. If
-     * it or its latest replay was removed in the console, it needs {@code outcome=removed}.
+     * they were first sent. A message and its archived replays count as one, and are excepted and deleted together.
+     * Both actions skip it while a replay of it is in the queue or its dead letters. A replay also skips it while a
+     * later one waits in its FIFO group. If it or its latest replay was removed in the console, it needs
+     * {@code outcome=removed}.
      *
      * @param selection the {@code id} from {@code createSelection}, in place of filters
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
