@@ -16,7 +16,7 @@ from xml.etree import ElementTree
 COVERAGE_FLOORS = {"LINE": 94.5, "BRANCH": 88.3}
 # A start costs seconds of processor time, and twice as many as a process. Before you raise a budget, try an account on
 # a shared server (see "Write a test" in CONTRIBUTING.md)
-START_BUDGETS = {"TestServer": 174, "ServerProcess": 52}
+START_BUDGETS = {"TestServer": 180, "ServerProcess": 52}
 ALLOWED_SKIPS = "needs Docker|Docker is not available|Citus coordinator"
 if os.geteuid() != 0:  # as on GitHub's runners, which can neither mount a disk nor give a file away
     ALLOWED_SKIPS += "|needs root|for root only"

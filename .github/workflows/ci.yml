@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, static lint examples, slow, extended, browser]
+        stage: [quick, static lint examples browser, slow, extended]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -42,7 +42,7 @@ jobs:
       - if: contains(matrix.stage, 'examples')
         run: scripts/run-command.sh
       - uses: actions/upload-artifact@v7
-        if: ${{ !cancelled() && !contains(matrix.stage, 'examples') }}
+        if: ${{ !cancelled() }}
         with:
           name: stage-${{ matrix.stage }}
           path: target/ci/
