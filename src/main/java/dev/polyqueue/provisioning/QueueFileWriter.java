@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Exports an account as a queue file. Loading the file into a new account and exporting that gives the same file. */
+/**
+ * Exports an account as a queue file. Loading the file into a new account and exporting that gives the same file. A
+ * file with a masked endpoint is refused.
+ */
 public final class QueueFileWriter {
 
     private final List<ApiSection> apis;

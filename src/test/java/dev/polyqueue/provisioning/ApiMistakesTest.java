@@ -176,6 +176,7 @@ class ApiMistakesTest {
             topics: [{name: t, MaximumMessageSize: 1}]           | 2:40: The value of MaximumMessageSize should between 1024 and 65536 bytes
             topics: [{name: t, subscriptions: [{name: s}]}]      | 2:36: an MNS subscription requires the key "Endpoint"
             topics: [{name: t, subscriptions: [{name: s, Endpoint: somewhere}]}] | 2:56: An endpoint must look like http://host/path
+            topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://h/****"}]}] | 2:56: the endpoint has ****
             topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://h", NotifyStrategy: NEVER}]}] | 2:84: NotifyStrategy must be BACKOFF_RETRY or EXPONENTIAL_DECAY_RETRY
             topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://h", NotifyContentFormat: YAML}]}] | 2:89: NotifyContentFormat must be XML, JSON or SIMPLIFIED
             topics: [{name: t, subscriptions: [{name: s, Endpoint: "http://h", FilterTag: abcdefghijklmnopq}]}] | 2:79: FilterTag must not have more than 16 characters

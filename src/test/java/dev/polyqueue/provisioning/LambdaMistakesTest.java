@@ -22,6 +22,7 @@ class LambdaMistakesTest {
             {name: ^a.b, endpoint: "http://h"}                  | at most 64 letters
             {name: f, endpoint: ^"localhost:9000"}              | must be an HTTP or HTTPS URL
             {name: f, endpoint: ^"http://u:secret@h/?a"}        | not "http://u:****@h/?a"
+            {name: f, endpoint: ^"http://h/****/invocations"}   | replace it with the real URL
             {name: f, endpoint: "http://h", concurrency: ^0}    | concurrency must be from 1 to 1000, not 0
             {name: f, endpoint: "http://h", Timeout: ^3s}       | Timeout must be a whole number
             {name: f, endpoint: "http://h", Timeout: ^5401}     | from 1 to 5400

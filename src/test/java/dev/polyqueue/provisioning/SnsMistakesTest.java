@@ -36,6 +36,8 @@ class SnsMistakesTest {
             {queue: ^q.fifo}                                           | can not be subscribed to standard SNS topics
             {Protocol: ^ftp, Endpoint: x}                              | does not support this protocol string: ftp
             {Protocol: http, Endpoint: ^"http://a b"}                  | Endpoint is not valid
+            {Protocol: http, Endpoint: ^"http://h/****?subscription=2"} | replace it with the real URL
+            {Protocol: https, Endpoint: ^"https://u:****@h"}           | replace it with the real URL
             {queue: q, FilterPolicy: ^{a: b}}                          | FilterPolicy: "a" must be an object or an array
             {queue: q, FilterPolicy: ^{a: {b: [c]}}}                   | does not support nested filter policy
             {queue: q, deadLetterQueue: ^d.fifo}                       | must use a standard queue

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record HttpAddress(URI url, String host, int port) {
 
+    /** Stands for a secret part of an address that is shown. */
+    public static final String MASK = "****";
+
     private static final int MAX_PORT = 65_535;
     private static final Pattern PASSWORD = Pattern.compile("^(?i)(https?://[^:/?#]*:)[^/?#]*@");
 
@@ -57,13 +60,13 @@ public record HttpAddress(URI url, String host, int port) {
 
     /** Replaces the password in an endpoint's address with {@code ****}, so that the address can be logged or shown. */
     public static String withoutPassword(String address) {
-        return PASSWORD.matcher(address).replaceFirst("$1****@");
+        return PASSWORD.matcher(address).replaceFirst("$1" + MASK + "@");
     }
 
     /** Of a URL, only the scheme, host and port, because even a path can be a secret. Other addresses stay whole. */
     public static String withoutSecrets(String address) {
         return of(address)
-                .map(url -> url.origin() + (url.target().length() > 1 ? "/****" : ""))
+                .map(url -> url.origin() + (url.target().length() > 1 ? "/" + MASK : ""))
                 .orElseGet(() -> withoutPassword(address));
     }
 

@@ -238,7 +238,17 @@ class QueueFileExportIT {
                 new FunctionKey(client.account, "us-east-1", "plain"),
                 new RemoteFunction.Handler(UUID.randomUUID(), "http://localhost:2", 7));
 
-        assertRoundTrip(client.account, "endpoints");
+        String file = client.request("GET", EXPORT + client.account, Map.of()).body();
+        assertThat(file).isEqualTo(Files.readString(Path.of("src/test/resources/exports/endpoints.yaml")));
+        assertThat(client.sendJson("POST", "/_polyqueue/accounts", declaring(file))
+                        .body())
+                .contains(":10:17: the endpoint has ****");
+        HttpResponse<String> created =
+                client.sendJson("POST", "/_polyqueue/accounts", declaring(file.replace("****", "a*b")));
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        String copy =
+                JsonMapper.shared().readTree(created.body()).at("/account").stringValue();
+        assertThat(client.request("GET", EXPORT + copy, Map.of()).body()).isEqualTo(file);
     }
 
     @Slow

@@ -16,7 +16,6 @@ import org.springframework.util.StringUtils;
  */
 public record Endpoint(FunctionKey function, URI url, int concurrency, Duration timeout, boolean allowEmptyAnswer) {
 
-    private static final String HIDDEN = "****";
     private static final Pattern USUAL_END = Pattern.compile("(/2015-03-31/functions/[\\w-]+)?/invocations$");
 
     /**
@@ -25,7 +24,7 @@ public record Endpoint(FunctionKey function, URI url, int concurrency, Duration 
      */
     public String urlWithoutSecrets() {
         HttpAddress address = HttpAddress.of(url.toString()).orElseThrow();
-        return url.getScheme() + "://" + (address.hasUserInfo() ? HIDDEN + "@" : "") + address.host()
+        return url.getScheme() + "://" + (address.hasUserInfo() ? HttpAddress.MASK + "@" : "") + address.host()
                 + (address.port() < 0 ? "" : ":" + address.port()) + pathWithoutSecrets(url);
     }
 
@@ -39,6 +38,6 @@ public record Endpoint(FunctionKey function, URI url, int concurrency, Duration 
         String path = StringUtils.trimTrailingCharacter(url.getRawPath(), '/');
         Matcher usual = USUAL_END.matcher(path);
         String end = usual.find() ? usual.group() : "";
-        return (end.equals(path) ? "" : "/" + HIDDEN) + end;
+        return (end.equals(path) ? "" : "/" + HttpAddress.MASK) + end;
     }
 }

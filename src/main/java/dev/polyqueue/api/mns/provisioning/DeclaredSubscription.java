@@ -23,6 +23,7 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.QueueReference;
 import dev.polyqueue.provisioning.DeclarationId;
+import dev.polyqueue.provisioning.DeclaredEndpoint;
 import dev.polyqueue.provisioning.DeclaredValues;
 import dev.polyqueue.provisioning.Difference;
 import dev.polyqueue.provisioning.Edits;
@@ -104,7 +105,7 @@ record DeclaredSubscription(
             changesByKey.put(POLICY, policy::applyTo);
         }
         String name = reader.name(Names::checkSubscription);
-        section.requiredText(ENDPOINT);
+        DeclaredEndpoint.refuseIfMasked(section.requiredText(ENDPOINT), section.location(ENDPOINT), problems);
         return name == null || problems.count() > before
                 ? null
                 : new DeclaredSubscription(

@@ -12,6 +12,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.DeclaredEndpoint;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,6 +79,7 @@ record FunctionReader(AwsSettings aws, LambdaSettings settings, AccountMapping a
                     ENDPOINT + " must " + EndpointResolver.RULE + ", not \"" + HttpAddress.withoutPassword(endpoint)
                             + "\"");
         }
+        DeclaredEndpoint.refuseIfMasked(endpoint, section.location(ENDPOINT), problems);
         return endpoint;
     }
 

@@ -24,6 +24,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.DeclaredEndpoint;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,6 +116,7 @@ final class SubscriptionReader {
         if (protocol == null || endpoint == null) {
             return null;
         }
+        DeclaredEndpoint.refuseIfMasked(endpoint, section.location(ENDPOINT), problems);
         String key = SubscriptionProtocol.named(protocol).isPresent() ? ENDPOINT : PROTOCOL;
         return read(protocol.toLowerCase(Locale.ROOT), placement.moveArns(endpoint), key);
     }
