@@ -6,7 +6,7 @@ import { contains, highlighted } from './text.js';
 const { button, div, pre, small } = tags;
 
 const MAX_DUMPED = 64_000;
-const BASE64 = /^(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 const UNPRINTABLE = /[\0-\x08\x0e-\x1f\ufffd]/;
 const NAME = /[^<>/\s]+/;
 const XML_TOKENS = /<!--[^]*?-->|<!\[CDATA\[[^]*?]]>|<[^>]+>|[^<]+/g;
@@ -91,7 +91,7 @@ export function content(body, isBinary = false) {
   if (known) {
     return known;
   }
-  if (BASE64.test(body) && /[^a-z]/.test(body)) {
+  if (looksEncoded(body)) {
     // clients of MNS send all texts like this
     const bytes = fromBase64(body);
     const text = decode(bytes);
@@ -106,13 +106,16 @@ export function content(body, isBinary = false) {
 
 /** The beginning of a body on one line. */
 export function preview(body) {
-  const text = BASE64.test(body) && /[^a-z]/.test(body) ? new TextDecoder().decode(fromBase64(body)) : body;
+  const text = looksEncoded(body) ? new TextDecoder().decode(fromBase64(body)) : body;
   return (UNPRINTABLE.test(text.slice(0, -3)) ? body : text).trim();
 }
 
+/** Many words are valid Base64 by chance. */
+const looksEncoded = (body) => BASE64.test(body) && /[^a-z]/.test(body) && (body.length > 4 || body.endsWith('='));
+
 /** The text that a body contains in Base64, or undefined. */
 export function decoded(body) {
-  return BASE64.test(body) && /[^a-z]/.test(body) ? decode(fromBase64(body)) : undefined;
+  return BASE64.test(body) ? decode(fromBase64(body)) : undefined;
 }
 
 export function encoded(text) {

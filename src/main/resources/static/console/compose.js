@@ -6,7 +6,15 @@ import { closeLink, mark, reveal, tags } from './elements.js';
 import { Form } from './form.js';
 import { indented } from './json.js';
 import { readMessage } from './message.js';
-import { attributeFields, description, filledAttributes, MESSAGE_LABELS, newId, textField } from './message-fields.js';
+import {
+  attributeFields,
+  base64Field,
+  description,
+  filledAttributes,
+  MESSAGE_LABELS,
+  newId,
+  textField,
+} from './message-fields.js';
 import { Query } from './query.js';
 import { formatReason } from './reasons.js';
 import { ownerOf, queueRecipients, recipientName, recipients } from './recipients.js';
@@ -228,16 +236,7 @@ class ComposeForm extends Component {
           small(description(body)),
           (indented(body) ?? body) !== body &&
             button({ type: 'button', class: 'quiet', onClick: () => this.change({ body: indented(body) }) }, 'Format'),
-          queue.api === 'MNS' &&
-            label(
-              { class: 'check', title: 'The MNS SDKs expect Base64-encoded bodies' },
-              input({
-                type: 'checkbox',
-                checked: isEncoded,
-                onChange: (event) => this.change({ isEncoded: event.target.checked }),
-              }),
-              'Send as Base64',
-            ),
+          queue.api === 'MNS' && base64Field(isEncoded, this.change),
         ),
         attributeFields(this.state.attributes, queue.attributeTypes, this.change),
         div(

@@ -5,7 +5,7 @@ import { tags } from './elements.js';
 import { checkDistinct } from './form.js';
 import { size } from './format.js';
 
-const { button, div, fieldset, input, legend, option, select, textarea } = tags;
+const { button, div, fieldset, input, label, legend, option, select, textarea } = tags;
 
 /** The fields' labels, by the names that the APIs' errors use. */
 export const MESSAGE_LABELS = {
@@ -127,6 +127,19 @@ export function attributeFields(attributes, types, change) {
     ),
   );
 }
+
+/**
+ * Asks whether a body for MNS is sent in Base64.
+ *
+ * @param {boolean} isEncoded
+ * @param {(changes: { isEncoded: boolean }) => void} change
+ */
+export const base64Field = (isEncoded, change) =>
+  label(
+    { class: 'check', title: 'The MNS SDKs for Java, Python and PHP use Base64. Those for Node and Go do not' },
+    input({ type: 'checkbox', checked: isEncoded, onChange: (event) => change({ isEncoded: event.target.checked }) }),
+    'Send as Base64',
+  );
 
 export function newId() {
   return Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -1,10 +1,19 @@
 import { Component, h } from './preact.module.js';
 import { get, server } from './api.js';
+import { encoded } from './body.js';
 import { leaveDraft } from './dialog.js';
 import { tags } from './elements.js';
 import { eventName } from './entries.js';
 import { Form } from './form.js';
-import { attributeFields, description, filledAttributes, MESSAGE_LABELS, newId, textField } from './message-fields.js';
+import {
+  attributeFields,
+  base64Field,
+  description,
+  filledAttributes,
+  MESSAGE_LABELS,
+  newId,
+  textField,
+} from './message-fields.js';
 import { Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
@@ -19,7 +28,7 @@ const ATTRIBUTE_TYPES = {
 
 /**
  * @typedef {{ body: string, attributes: Schemas['Attribute'][], subject?: string, tag?: string, messageGroup?: string,
- *   deduplicationId?: string, published?: Schemas['PublishedMessage'] }} PublishState
+ *   deduplicationId?: string, isEncoded?: boolean, published?: Schemas['PublishedMessage'] }} PublishState
  */
 
 /**
@@ -50,6 +59,13 @@ export class PublishForm extends Component {
     return { deduplicationId: fifo && !contentBasedDeduplication ? newId() : undefined };
   }
 
+  /** A queue's consumers decode the body that a `SIMPLIFIED` subscription passes on unchanged. */
+  isEncoded() {
+    const { api, subscriptions } = this.props.topic;
+    const feedsQueue = subscriptions.some(({ queue, format }) => queue && format === 'SIMPLIFIED');
+    return api === 'MNS' && (this.state.isEncoded ?? feedsQueue);
+  }
+
   change = (changes) => this.setState(changes);
 
   publish = async () => {
@@ -59,7 +75,7 @@ export class PublishForm extends Component {
       .map(([name]) => [name, this.state[name]]);
     this.setState({ published: undefined });
     const published = await this.props.publish({
-      body,
+      body: this.isEncoded() ? encoded(body) : body,
       attributes: filledAttributes(attributes),
       ...Object.fromEntries(fields),
     });
@@ -95,7 +111,11 @@ export class PublishForm extends Component {
           'Body',
           textField(body, (text) => this.change({ body: text }), { rows: 5, dir: 'auto' }),
         ),
-        div({ class: 'under' }, small(description(body))),
+        div(
+          { class: 'under' },
+          small(description(body)),
+          topic.api === 'MNS' && base64Field(this.isEncoded(), this.change),
+        ),
         attributeFields(attributes, ATTRIBUTE_TYPES[topic.api], this.change),
         div(
           { class: 'fields' },
