@@ -144,7 +144,6 @@ operations:
         in: query
         description: The paths of up to 10 JSON fields to return, such as `customer.id,total`
         schema: {type: string}
-      where: {$ref: '#/components/parameters/Where'}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -211,7 +210,6 @@ operations:
   createSelection:
     parameters:
       queue: {example: peeked}
-      where: {$ref: '#/components/parameters/Where'}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -232,7 +230,6 @@ operations:
     parameters:
       queue: {example: peeked}
       account: {example: '000000000000'}
-      where: {$ref: '#/components/parameters/Where'}
       search: # unlike a list, a bulk action should not start out with every message
         in: query
         description: Text to find in the body (case-insensitive), or a message ID
@@ -279,7 +276,6 @@ operations:
   exportMessages:
     parameters:
       queue: {example: peeked}
-      where: {$ref: '#/components/parameters/Where'}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -401,13 +397,6 @@ components:
       in: query
       description: 'Default: messages in any state'
       schema: {type: string, enum: [visible, inFlight, delayed]}
-    Where:
-      name: where
-      in: query
-      description: >-
-        A condition as in `docs/guides/commands.md`, such as `body.amount >= 1000` or `cause != lateDelete`. Put
-        further ones in `where.1`, `where.2` and so on
-      schema: {type: string}
     Search:
       name: search
       in: query

@@ -351,8 +351,7 @@ export class QueueScreen extends Component {
         queue: this.props.route.queue,
         filters: {
           ...(view ? { group: filters.group, columns: filters.columns } : filters),
-          // In the archive, a period is about when messages finished
-          ...(isArchive(changes) !== isArchive(filters) && { outcome: '', sent: '' }),
+          ...(!isArchive(changes) && { outcome: '' }),
           ...changes,
         },
       });

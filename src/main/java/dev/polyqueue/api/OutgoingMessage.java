@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
     "archived",
     "replayOf",
     "api",
-    "attempts",
-    "cause",
     "history"
 })
 public record OutgoingMessage(

@@ -59,22 +59,15 @@ record ServerClient(
 
         private final int status;
         private final String code;
-        private final String detail;
 
-        private RefusedException(int status, String code, String message, String detail) {
+        private RefusedException(int status, String code, String message) {
             super(message);
-            this.detail = detail;
             this.status = status;
             this.code = code;
         }
 
         int status() {
             return status;
-        }
-
-        /** The server's own words; empty if it has sent none. */
-        String detail() {
-            return detail;
         }
 
         boolean hasCode(String expected) {
@@ -195,8 +188,7 @@ record ServerClient(
                     "",
                     authorization == null
                             ? url + " requires a login. Use --user, or set POLYQUEUE_USER"
-                            : url + " has refused the user name or password",
-                    "");
+                            : url + " has refused the user name or password");
         }
         InputStream body = connection.getErrorStream();
         JsonNode problem = body == null
@@ -206,8 +198,7 @@ record ServerClient(
         return new RefusedException(
                 status,
                 problem.path("code").asString(""),
-                url + " has answered with status " + status + (detail.isEmpty() ? "" : ": " + detail),
-                detail);
+                url + " has answered with status " + status + (detail.isEmpty() ? "" : ": " + detail));
     }
 
     /** Empty if the body is not such JSON, as when a proxy has answered. */

@@ -1,5 +1,0 @@
-/** Tests the syntax of conditions. */
-@NullMarked
-package dev.polyqueue.platform.condition;
-
-import org.jspecify.annotations.NullMarked;
