@@ -223,6 +223,8 @@ class SelectionIT {
         assertThat(export(selection)).containsExactlyInAnyOrder("a", "b");
         assertThat(run("replay", selection)).containsExactly(2, 0);
         assertThat(listed("body", "")).containsExactly("a", "b");
+        assertThat(run("delete", selection)).as("their replays are waiting").containsExactly(0, 2);
+        queue.consume();
         assertThat(run("delete", selection)).containsExactly(2, 0);
         assertThat(queue.archived("")).containsExactly("later");
     }
