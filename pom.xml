@@ -85,7 +85,6 @@
       -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${test.parallelism}
-      -Djunit.jupiter.testclass.order.default=dev.polyqueue.testing.ScatteredOrder
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 ${test.jvm-options}
       --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
     </argLine>
