@@ -1042,9 +1042,9 @@ paths:
       - Messages
       summary: Lists or searches messages without receiving them
       description: |-
-        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields. `except` leaves out messages and their replays by their IDs, separated by commas.
+        `where` takes a condition as the commands do, such as `body.amount >= 1000`, and `where.1`, `where.2` and so on take more. A parameter such as `body.customer.id=42` or `attribute.color=red` compares a JSON field or an attribute to exactly that text, and `withoutAttribute=color` selects the messages that lack one. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete,noResponse` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields. `except` leaves out messages and their replays by their IDs, separated by commas.
 
-        `state=archived` selects the archive instead, sorted by when the messages finished. There, `finishedAfter` and `finishedBefore` limit the search to a period, which also makes it quicker, and `outcome` is `deleted`, `expired` or `removed`.
+        `state=archived` selects the archive instead, sorted by when the messages finished. There, `finishedAfter` and `finishedBefore` limit the search to a period, which also makes it quicker, and `outcome` is `deleted`, `expired` or `removed`. `since` and `until` stand for that period there, and otherwise for `sentAfter` and `sentBefore`.
 
         If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are listed by priority or channel, and then by when they become visible, with the retried ones at the end. No message that stays in the queue is missed, but one that a consumer handles meanwhile can then come again, in its later state. FIFO queues are listed by message group.
 
@@ -1117,6 +1117,7 @@ paths:
         description: "The paths of up to 10 JSON fields to return, such as `customer.id,total`"
         schema:
           type: string
+      - $ref: "#/components/parameters/Where"
       - $ref: "#/components/parameters/Search"
       - $ref: "#/components/parameters/State"
       - $ref: "#/components/parameters/SentAfter"
@@ -1578,6 +1579,7 @@ paths:
           type:
           - string
           - "null"
+      - $ref: "#/components/parameters/Where"
       - $ref: "#/components/parameters/Search"
       - $ref: "#/components/parameters/State"
       - $ref: "#/components/parameters/SentAfter"
@@ -1722,6 +1724,7 @@ paths:
           type:
           - string
           - "null"
+      - $ref: "#/components/parameters/Where"
       - name: search
         in: query
         description: "Text to find in the body (case-insensitive), or a message ID"
@@ -2031,6 +2034,7 @@ paths:
         schema:
           type: boolean
           default: false
+      - $ref: "#/components/parameters/Where"
       - $ref: "#/components/parameters/Search"
       - $ref: "#/components/parameters/State"
       - $ref: "#/components/parameters/SentAfter"
@@ -2304,6 +2308,13 @@ paths:
           - string
           - "null"
         example: error
+      - name: withoutLive
+        in: query
+        description: "Whether to leave out the messages that were sent directly, unless it is a dead-letter queue"
+        required: false
+        schema:
+          type: boolean
+          default: false
       - name: after
         in: query
         description: The value of `next` in the previous response
@@ -3183,7 +3194,7 @@ paths:
       - Messages
       summary: Searches the messages in all queues without receiving them
       description: |-
-        Selects messages the same way as `listMessages`: by `search`, `body.<path>`, `attribute.<name>` and so on. Without a `state`, it searches the archives too, after the queues.
+        Selects messages the same way as `listMessages`: by `where`, `search`, `body.<path>` and so on. Without a `state`, it searches the archives too, after the queues.
 
         Within a second, a long search returns whatever it has found so far, which can be nothing. As long as the response includes `next`, repeat the request with that value as `after`.
       operationId: searchAllQueues
@@ -3191,6 +3202,14 @@ paths:
       - name: account
         in: query
         description: "An account, or `default` for the default accounts. Default: all accounts"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: queue
+        in: query
+        description: "The only queue to search, with all its groups unless you add `group`. If its name is ambiguous, add `api`, `account` or `region`"
         required: false
         schema:
           type:
@@ -3228,7 +3247,7 @@ paths:
       description: |-
         Requires the test tools. Includes entries from before an account was reset or deleted.
 
-        `show` is `all`, `events`, `requests`, `problems` or `departures` (events in which a message left a queue or was published). `queue` is a queue or topic name. `search` is a message ID, or text to find in the decoded body, the action or the error. You can also filter by `api`, `type`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>`. `field=customer.id,total` returns the values of up to 10 fields.
+        `show` is `all`, `events`, `requests`, `problems` or `departures` (events in which a message left a queue or was published). `queue` is a queue or topic name. `search` is a message ID, or text to find in the decoded body, the action or the error. You can also filter by `api`, `type`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>`, or by a condition on either in `where`. `field=customer.id,total` returns the values of up to 10 fields.
       operationId: listTail
       parameters:
       - name: account
@@ -3786,7 +3805,7 @@ components:
         read:
           type: integer
           format: int32
-          description: How many messages were counted
+          description: How many messages were examined
         next:
           type: string
           description: The `after` parameter for the next page; absent on the last page
@@ -4217,6 +4236,40 @@ components:
       - bytes
       - messages
       - period
+    GroupCounts:
+      type: object
+      description: The message counts of one consumer group.
+      properties:
+        group:
+          type: string
+          description: Its key
+        groupName:
+          type: string
+          description: Its name on the screens
+        visible:
+          type: integer
+          format: int64
+        inFlight:
+          type: integer
+          format: int64
+        delayed:
+          type: integer
+          format: int64
+        deadLetters:
+          type: integer
+          format: int64
+          description: How many messages are in its dead-letter queue
+        oldest:
+          type: string
+          format: date-time
+          description: "When its oldest message was sent, in real time and apart from dead letters; absent if there is none"
+      required:
+      - deadLetters
+      - delayed
+      - group
+      - groupName
+      - inFlight
+      - visible
     GroupOutcome:
       type: object
       description: Whether the message went to a consumer group.
@@ -4533,7 +4586,7 @@ components:
           description: The attributes that the API set; absent in a list
         attempts:
           type: array
-          description: "The first and the latest attempts, oldest first, including those that made it a dead letter; absent in a list"
+          description: "The first and the latest attempts, oldest first, including those that made it a dead letter. A list or an export leaves it out if there are none"
           items:
             $ref: "#/components/schemas/AttemptView"
         history:
@@ -4543,7 +4596,7 @@ components:
             $ref: "#/components/schemas/EventView"
         cause:
           $ref: "#/components/schemas/DeadLetterCause"
-          description: "Why it is a dead letter; absent in a list, or if it is not known to be one"
+          description: Why it is a dead letter; absent if it is not known to be one
       required:
       - id
       - key
@@ -4837,6 +4890,11 @@ components:
           type: integer
           format: int32
           description: "How many consumer groups the queue has. Each group has its own copy of a message, and the counts include every copy"
+        groupCounts:
+          type: array
+          description: "Each consumer group's share of the counts; only in a list of queues, and if there are several"
+          items:
+            $ref: "#/components/schemas/GroupCounts"
         pauses:
           type: array
           description: The pauses of the queue and its groups that are in force
@@ -5074,6 +5132,11 @@ components:
           type: integer
           format: int32
           description: "How many consumer groups the queue has. Each group has its own copy of a message, and the counts include every copy"
+        groupCounts:
+          type: array
+          description: "Each consumer group's share of the counts; only in a list of queues, and if there are several"
+          items:
+            $ref: "#/components/schemas/GroupCounts"
         pauses:
           type: array
           description: The pauses of the queue and its groups that are in force
@@ -5999,6 +6062,12 @@ components:
         - visible
         - inFlight
         - delayed
+    Where:
+      name: where
+      in: query
+      description: "A condition as in `docs/guides/commands.md`, such as `body.amount >= 1000` or `cause != lateDelete`. Put further ones in `where.1`, `where.2` and so on"
+      schema:
+        type: string
     Search:
       name: search
       in: query

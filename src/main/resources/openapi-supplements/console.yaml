@@ -144,6 +144,7 @@ operations:
         in: query
         description: The paths of up to 10 JSON fields to return, such as `customer.id,total`
         schema: {type: string}
+      where: {$ref: '#/components/parameters/Where'}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -210,6 +211,7 @@ operations:
   createSelection:
     parameters:
       queue: {example: peeked}
+      where: {$ref: '#/components/parameters/Where'}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -230,6 +232,7 @@ operations:
     parameters:
       queue: {example: peeked}
       account: {example: '000000000000'}
+      where: {$ref: '#/components/parameters/Where'}
       search: # unlike a list, a bulk action should not start out with every message
         in: query
         description: Text to find in the body (case-insensitive), or a message ID
@@ -276,6 +279,7 @@ operations:
   exportMessages:
     parameters:
       queue: {example: peeked}
+      where: {$ref: '#/components/parameters/Where'}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -397,6 +401,13 @@ components:
       in: query
       description: 'Default: messages in any state'
       schema: {type: string, enum: [visible, inFlight, delayed]}
+    Where:
+      name: where
+      in: query
+      description: >-
+        A condition as in `docs/guides/commands.md`, such as `body.amount >= 1000` or `cause != lateDelete`. Put
+        further ones in `where.1`, `where.2` and so on
+      schema: {type: string}
     Search:
       name: search
       in: query

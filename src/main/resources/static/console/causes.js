@@ -7,7 +7,7 @@ import { Query } from './query.js';
 import { CAUSES } from './reasons.js';
 import { recipientName } from './recipients.js';
 import { address, filter } from './route.js';
-import { criteria, described } from './search.js';
+import { criteria, described, EXACTLY } from './search.js';
 
 const { a, button, datalist, div, form, h2, label, option, p, section, span, table, tbody, td, th, thead, tr } = tags;
 
@@ -134,7 +134,7 @@ export class CausesScreen extends Component {
           ? { withoutAttribute: name }
           : value === ''
             ? { emptyAttribute: name }
-            : { by: 'attribute', name, value }),
+            : { by: 'attribute', name, op: EXACTLY, value }),
     };
     return tr(
       { key: JSON.stringify([source, cause?.kind, value]) },

@@ -13,7 +13,7 @@ const MAX_SUGGESTED = 30;
 const LEAVING = ['pointerdown', 'focusin'];
 
 /** Accepts a path as people type it, such as `$.items[0].sku`. */
-export const fieldPath = (typed) =>
+const fieldPath = (typed) =>
   typed
     .trim()
     .replace(/\[(\d+)]/g, '.$1')

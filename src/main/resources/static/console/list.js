@@ -442,13 +442,13 @@ export class MessageList extends Component {
     } = this.props;
     const isComplete = this.rows.data && !this.rows.data.next;
     const nothing = isComplete && this.shown().length === 0 && this.nothing();
-    const { state, by, name, value, messageGroup, columns } = filters;
+    const { state, by, name, op, value, messageGroup, columns } = filters;
     this.wasEmpty ||= Boolean(nothing) && !this.isSearch() && !state;
     const isOfStoredOnly = OF_STORED_ONLY.some((each) => filters[each]);
     return !isOfStoredOnly && isComplete && (this.wasEmpty || this.isSearch())
       ? h(
           PassedThrough,
-          { key: JSON.stringify([group.name, by, name, value, messageGroup, columns]), queue, group, filters },
+          { key: JSON.stringify([group.name, by, name, op, value, messageGroup, columns]), queue, group, filters },
           nothing,
         )
       : nothing;

@@ -31,12 +31,12 @@ export class MissedNotice extends Component {
 
   render() {
     const { queue, group, filters } = this.props;
-    const { by, name, value } = filters;
+    const { by, name, op, value } = filters;
     const latest = this.latest.data;
     const rule = !group.enabled
       ? ' is disabled, so it gets no new messages. '
       : group.filter && [' gets only the messages that match ', code(group.filter), '. '];
-    const everywhere = address({ screen: 'search', filters: { account: queue.account, by, name, value } });
+    const everywhere = address({ screen: 'search', filters: { account: queue.account, by, name, op, value } });
     return (
       (rule || latest) &&
       div(

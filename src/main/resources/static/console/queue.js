@@ -351,7 +351,8 @@ export class QueueScreen extends Component {
         queue: this.props.route.queue,
         filters: {
           ...(view ? { group: filters.group, columns: filters.columns } : filters),
-          ...(!isArchive(changes) && { outcome: '' }),
+          // In the archive, a period is about when messages finished
+          ...(isArchive(changes) !== isArchive(filters) && { outcome: '', sent: '' }),
           ...changes,
         },
       });

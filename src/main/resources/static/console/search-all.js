@@ -2,29 +2,22 @@ import { Component, h } from './preact.module.js';
 import { get, server } from './api.js';
 import { OUTCOMES, replayTag } from './archive.js';
 import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js';
-import { mark, nameField, SearchField, tags, when } from './elements.js';
+import { mark, tags, when } from './elements.js';
 import { addressInTail, eventName, keyOf, sourceName } from './entries.js';
 import { count, duration } from './format.js';
 import { PagedQuery } from './query.js';
-import { address, filter } from './route.js';
-import { selection } from './search.js';
+import { address } from './route.js';
+import { conditionFields, selection } from './search.js';
 import { stateNames } from './states.js';
 import { excerpt } from './text.js';
 
-const { a, button, div, form, h1, h2, option, p, section, select, small, span, table, tbody, td, th, thead, time, tr } =
-  tags;
+const { a, button, div, form, h1, h2, p, section, small, span, table, tbody, td, th, thead, time, tr } = tags;
 
 const PAGE = 50;
 const MAX_RESULTS = 1000;
 const INTERVAL = 10_000;
 /** How long a search runs before it asks whether to continue, in milliseconds. */
 const PATIENCE = 10_000;
-
-const KINDS = [
-  ['', 'Text or ID'],
-  ['body', 'JSON field'],
-  ['attribute', 'Attribute'],
-];
 
 /**
  * A message that was found, in a queue or in the history.
@@ -119,7 +112,6 @@ export class SearchScreen extends Component {
 
   render() {
     const { filters } = this.props;
-    const { by = '', name = '', value = '' } = filters;
     const parameters = { ...selection(filters), account: filters.account, field: columnsOf(filters).join() };
     const results = (title, timeTitle, step) =>
       h(Results, {
@@ -134,24 +126,7 @@ export class SearchScreen extends Component {
       div({ class: 'heading' }, h1('Search')),
       form(
         { class: 'filters everywhere', role: 'search', onSubmit: (event) => event.preventDefault() },
-        select(
-          { 'aria-label': 'Search in', value: by, onChange: (event) => filter({ by: event.target.value }) },
-          KINDS.map(([key, title]) => option({ value: key }, title)),
-        ),
-        by &&
-          nameField({
-            label: 'Name',
-            value: name,
-            choose: (text) => filter({ name: text }),
-            placeholder: by === 'body' ? 'customer.id' : 'name',
-          }),
-        h(SearchField, {
-          key: 'text',
-          placeholder: by ? 'is exactly' : 'Search all queues',
-          label: 'Search text',
-          value,
-          search: (text) => filter({ value: text }),
-        }),
+        conditionFields(filters, 'Search all queues'),
         h(ColumnChooser, { filters, bodies: Object.values(this.state.bodies).flat() }),
       ),
       Object.keys(selection(filters)).length === 0

@@ -1,6 +1,6 @@
-import { Component, h } from './preact.module.js';
+import { h } from './preact.module.js';
 import { isArchive, OUTCOMES } from './archive.js';
-import { ColumnChooser, fieldPath } from './columns.js';
+import { ColumnChooser } from './columns.js';
 import { nameField, SearchField, tags } from './elements.js';
 import { CAUSES } from './reasons.js';
 import { filter } from './route.js';
@@ -13,15 +13,20 @@ const KINDS = [
   ['body', 'JSON field'],
   ['attribute', 'Attribute'],
 ];
+const OPERATORS = ['=', '!=', '<', '<=', '>', '>='];
+/** In place of an operator, for a link with a message's own value, whose quotes and spaces are no syntax. */
+export const EXACTLY = 'is exactly';
 const PERIODS = [
   ['', 'Any time'],
   ['hour', 'Last hour'],
   ['day', 'Last 24 hours'],
   ['today', 'Today'],
   ['yesterday', 'Yesterday'],
-  ['between', 'Between…'],
+  ['~', 'Between…'],
 ];
 const HOUR = 3600_000;
+/** Stands in the address for a time that is only partly filled in. The server refuses it, so nothing can be done. */
+const INCOMPLETE = 'incomplete';
 /** The most characters of a value, such as a stack trace, that a sentence quotes. */
 const MAX_QUOTED = 200;
 
@@ -36,14 +41,19 @@ const restrictions = (api) => ({
 });
 
 /**
- * The text, JSON field or attribute that an address searches for, as the server names it. The server ignores a blank
- * text, so that is no search.
+ * The text or condition that an address searches for, as it was typed. The server ignores a blank text, so that is no
+ * search, and neither is a name alone.
  *
  * @param {Filters} filters
  */
-export function selection({ by, name = '', value }) {
-  const path = by === 'body' ? fieldPath(name) : name;
-  return by ? (path && value ? { [`${by}.${path}`]: value } : {}) : value?.trim() ? { search: value } : {};
+export function selection({ by, name = '', op = '=', value }) {
+  if (!by) {
+    return value?.trim() ? { search: value } : {};
+  }
+  if (!value) {
+    return /[=<>]/.test(name) ? { where: `${by}.${name}` } : {};
+  }
+  return op === EXACTLY ? { [`${by}.${name}`]: value } : { where: `${by}.${name} ${op} ${value}` };
 }
 
 /**
@@ -78,7 +88,7 @@ export function criteria(filters, now) {
  */
 export function isSearch(filters) {
   const { state, group, ...others } = criteria(filters, 0);
-  return Boolean(filters.sent) || Object.values(others).some((value) => value !== undefined);
+  return Object.values(others).some((value) => value !== undefined);
 }
 
 /**
@@ -86,18 +96,12 @@ export function isSearch(filters) {
  *
  * @param {Filters} filters
  */
-export function searchedText({ by, name, value }) {
-  return !by || (by === 'body' && name) ? value : undefined;
+export function searchedText({ by, name, op = '=', value }) {
+  return !by || (by === 'body' && name && op === '=') ? value : undefined;
 }
 
 /** The start and the end of a period. In an archive, it is about when messages finished. */
 function period(sent, now) {
-  if (!sent) {
-    return [];
-  }
-  if (sent.includes('~')) {
-    return sent.split('~').map((time) => time || undefined);
-  }
   const midnight = new Date(now).setHours(0, 0, 0, 0);
   const [from, until] =
     {
@@ -106,9 +110,12 @@ function period(sent, now) {
       today: [midnight],
       yesterday: [new Date(midnight).setDate(new Date(midnight).getDate() - 1), midnight],
     }[sent] ?? [];
-  const text = (time) => time && new Date(time).toISOString();
-  return [text(from), text(until)];
+  const text = (time) => (time === undefined ? undefined : new Date(time).toISOString());
+  return from === undefined ? ends(sent).map((time) => time || undefined) : [text(from), text(until)];
 }
+
+/** The two times of a period such as `2027-01-05T08:00:00.000Z~`. */
+const ends = (sent = '') => [...sent.split('~'), ''].slice(0, 2);
 
 /**
  * Describes the search in words that follow "messages".
@@ -121,6 +128,7 @@ export function described(
     state,
     by,
     name,
+    op,
     value,
     sent,
     messageGroup,
@@ -135,10 +143,17 @@ export function described(
 ) {
   const isArchived = isArchive({ state });
   const start = (text) => (text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED).toWellFormed()}…` : text);
+  const quoted = (text) => (text === text.trim() ? start(text) : `“${start(text)}”`);
+  const when =
+    { hour: 'in the last hour', day: 'in the last 24 hours', today: 'today', yesterday: 'yesterday' }[sent] ??
+    ends(sent)
+      .flatMap((time, i) => (time ? `${['after', 'before'][i]} ${new Date(time).toLocaleString()}` : []))
+      .join(' and ');
   const parts = [
     state && `are ${stateNames(api)[state]?.toLowerCase()}`,
     value?.trim() && !by && `contain “${start(value)}”`,
-    value && by && name?.trim() && `have ${name} = ${value === value.trim() ? start(value) : `“${start(value)}”`}`,
+    value && by && `have ${name} ${OPERATORS.includes(op) ? op : '='} ${quoted(value)}`,
+    !value && selection({ by, name }).where && `have ${name}`,
     messageGroup && `are in ${groupWords(api).one} ${messageGroup}`,
     source && `came from ${source}`,
     withoutAttribute && `have no ${withoutAttribute} attribute`,
@@ -146,126 +161,130 @@ export function described(
     withoutSource && 'came from no other queue',
     CAUSES[cause]?.[1],
     isArchived && { deleted: 'were deleted', expired: 'expired', removed: 'were removed in the console' }[outcome],
-    sent &&
-      `${isArchived ? 'finished' : 'were sent'} ${
-        { hour: 'in the last hour', day: 'in the last 24 hours', today: 'today', yesterday: 'yesterday' }[sent] ??
-        sent
-          .split('~')
-          .map((time) => time && new Date(time).toLocaleString())
-          .join(' to ')
-      }`,
+    when && `${isArchived ? 'finished' : 'were sent'} ${when}`,
   ].filter(Boolean);
   return parts.length > 0 ? ` that ${parts.join(' and ')}` : '';
 }
 
-/** @typedef {{ isBetween?: boolean }} SearchFormState */
+/**
+ * The fields for a text, or for a condition on a JSON field or an attribute.
+ *
+ * @param {Filters} filters
+ * @param {string} placeholder for a text
+ */
+export function conditionFields({ by = '', name = '', op = '=', value = '' }, placeholder) {
+  return [
+    select(
+      { 'aria-label': 'Search in', value: by, onChange: (event) => filter({ by: event.target.value, op: '' }) },
+      KINDS.map(([key, title]) => option({ value: key }, title)),
+    ),
+    by &&
+      nameField({
+        label: 'Name',
+        value: name,
+        choose: (text) => filter({ name: text }),
+        placeholder: by === 'body' ? 'customer.id' : 'name',
+      }),
+    by &&
+      select(
+        { 'aria-label': 'Operator', value: op, onChange: changed('op') },
+        [...new Set([...OPERATORS, op])].map((each) => option({ value: each }, each)),
+      ),
+    h(SearchField, {
+      key: 'text',
+      placeholder: by ? 'value' : placeholder,
+      label: 'Search text',
+      value,
+      search: (text) => filter({ value: text }),
+    }),
+  ];
+}
+
+const changed = (field) => (event) => filter({ [field]: event.target.value });
+
+/**
+ * A partly filled field has no value, and fires no event as long as it has none, so each key is checked.
+ *
+ * @param {string[]} times
+ * @param {number} index which of them it shows
+ */
+function timeField(title, times, index) {
+  const read = ({ target: { value, validity } }) => {
+    const time = validity.valid ? value && new Date(value).toISOString() : INCOMPLETE;
+    const isShown = validity.valid && times[index] !== INCOMPLETE && value === local(times[index]);
+    isShown || filter({ sent: times.with(index, time).join('~') });
+  };
+  return input({
+    type: 'datetime-local',
+    max: '9999-12-30T23:59',
+    'aria-label': title,
+    'aria-invalid': times[index] === INCOMPLETE,
+    title,
+    value: local(times[index]),
+    onChange: read,
+    onKeyUp: read,
+    onBlur: read,
+  });
+}
 
 /**
  * The filter controls of the message list. Their state is in the address.
  *
- * @extends {Component<{
- *   filters: Filters,
- *   api: string,
- *   isOrdered: boolean,
- *   bodies: (string | undefined)[],
- * }, SearchFormState>}
+ * @param {{ filters: Filters, api: string, isOrdered: boolean, bodies: (string | undefined)[] }} props
  */
-export class SearchForm extends Component {
-  /** @type {SearchFormState} */
-  state = {};
-
-  choosePeriod = (event) => {
-    const chosen = event.target.value;
-    this.setState({ isBetween: chosen === 'between' });
-    chosen === 'between' || filter({ sent: chosen });
-  };
-
-  changePeriod(index, text) {
-    const times = this.props.filters.sent?.includes('~') ? this.props.filters.sent.split('~') : ['', ''];
-    times[index] = text && new Date(text).toISOString();
-    filter({ sent: times.some(Boolean) ? times.join('~') : '' });
-  }
-
-  render() {
-    const { filters, api, isOrdered, bodies } = this.props;
-    const { isBetween } = this.state;
-    const { by = '', name = '', value = '', order = '', sent = '' } = filters;
-    const changed = (field) => (event) => filter({ [field]: event.target.value });
-    const timed = isArchive(filters) ? 'Finished' : 'Sent';
-    const isOwn = isBetween || sent.includes('~');
-    const times = sent.includes('~') ? sent.split('~') : ['', ''];
-    return form(
-      { class: 'filters', role: 'search', onSubmit: (event) => event.preventDefault() },
+export function SearchForm({ filters, api, isOrdered, bodies }) {
+  const { order = '', sent = '' } = filters;
+  const timed = isArchive(filters) ? 'Finished' : 'Sent';
+  const isOwn = sent.includes('~');
+  return form(
+    { class: 'filters', role: 'search', onSubmit: (event) => event.preventDefault() },
+    conditionFields(filters, 'Search messages'),
+    select(
+      { 'aria-label': timed, value: isOwn ? '~' : sent, onChange: changed('sent') },
+      PERIODS.map(([key, title]) => option({ value: key }, title)),
+    ),
+    isOwn && ['after', 'before'].map((side, i) => timeField(`${timed} ${side}`, ends(sent), i)),
+    sent.includes(INCOMPLETE) &&
+      span({ class: 'note', role: 'status' }, 'Fill in the whole date and time, or clear it.'),
+    isArchive(filters) &&
       select(
-        { 'aria-label': 'Search in', value: by, onChange: changed('by') },
-        KINDS.map(([key, title]) => option({ value: key }, title)),
+        { 'aria-label': 'Outcome', value: filters.outcome ?? '', onChange: changed('outcome') },
+        option({ value: '' }, 'Any outcome'),
+        Object.entries(OUTCOMES).map(([key, title]) => option({ value: key }, title)),
       ),
-      by &&
-        nameField({
-          label: 'Name',
-          value: name,
-          choose: (text) => filter({ name: text }),
-          placeholder: by === 'body' ? 'customer.id' : 'name',
-        }),
-      h(SearchField, {
-        key: 'text',
-        placeholder: by ? 'is exactly' : 'Search messages',
-        label: 'Search text',
-        value,
-        search: (text) => filter({ value: text }),
-      }),
+    isOrdered &&
       select(
-        { 'aria-label': timed, value: isOwn ? 'between' : sent, onChange: this.choosePeriod },
-        PERIODS.map(([key, title]) => option({ value: key }, title)),
+        { 'aria-label': 'Order', value: order, onChange: changed('order') },
+        option({ value: '' }, 'Newest first'),
+        option({ value: 'oldest' }, 'Oldest first'),
       ),
-      isOwn &&
-        ['after', 'before'].map((title, i) =>
-          input({
-            type: 'datetime-local',
-            'aria-label': `${timed} ${title}`,
-            title: `${timed} ${title}`,
-            value: local(times[i]),
-            onChange: (event) => this.changePeriod(i, event.target.value),
-          }),
-        ),
-      isArchive(filters) &&
-        select(
-          { 'aria-label': 'Outcome', value: filters.outcome ?? '', onChange: changed('outcome') },
-          option({ value: '' }, 'Any outcome'),
-          Object.entries(OUTCOMES).map(([key, title]) => option({ value: key }, title)),
-        ),
-      isOrdered &&
-        select(
-          { 'aria-label': 'Order', value: order, onChange: changed('order') },
-          option({ value: '' }, 'Newest first'),
-          option({ value: 'oldest' }, 'Oldest first'),
-        ),
-      h(ColumnChooser, { filters, bodies }),
-      Object.entries(restrictions(api))
-        .filter(([key]) => filters[key])
-        .map(([key, title]) =>
-          span(
-            { key, class: 'restriction' },
-            title,
-            filters[key] !== 'true' &&
-              span({ dir: 'auto' }, (key === 'cause' && CAUSES[filters.cause]?.[0]) || filters[key]),
-            button(
-              {
-                type: 'button',
-                class: 'quiet',
-                'aria-label': `Remove filter: ${filters[key] === 'true' ? title : `${title} ${filters[key]}`}`,
-                onClick: () => filter({ [key]: '' }),
-              },
-              '×',
-            ),
+    h(ColumnChooser, { filters, bodies }),
+    Object.entries(restrictions(api))
+      .filter(([key]) => filters[key])
+      .map(([key, title]) =>
+        span(
+          { key, class: 'restriction' },
+          title,
+          filters[key] !== 'true' &&
+            span({ dir: 'auto' }, (key === 'cause' && CAUSES[filters.cause]?.[0]) || filters[key]),
+          button(
+            {
+              type: 'button',
+              class: 'quiet',
+              'aria-label': `Remove filter: ${filters[key] === 'true' ? title : `${title} ${filters[key]}`}`,
+              onClick: () => filter({ [key]: '' }),
+            },
+            '×',
           ),
         ),
-    );
-  }
+      ),
+  );
 }
 
 /** A time in the form that its field expects. */
 function local(time) {
-  const date = time && new Date(time);
-  return date ? new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16) : '';
+  const date = new Date(time);
+  return Number.isFinite(date.getTime())
+    ? new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16)
+    : '';
 }

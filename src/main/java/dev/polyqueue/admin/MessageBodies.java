@@ -101,9 +101,16 @@ public final class MessageBodies {
      * finds the keyword arguments of a Celery task by their names.
      */
     public static List<String> fields(byte[] body, String path) {
+        return typedFields(body, path).stream().map(Field::text).distinct().toList();
+    }
+
+    /** @param text a string without its quotes, or any other value as JSON */
+    public record Field(String text, boolean isString) {}
+
+    /** Like {@link #fields}, but tells strings from other values. */
+    public static List<Field> typedFields(byte[] body, String path) {
         return find(body, List.of(path.split("\\.", -1))).stream()
-                .map(found -> found.value.text())
-                .distinct()
+                .map(found -> new Field(found.value.text(), found.value.isString()))
                 .toList();
     }
 

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
     "archived",
     "replayOf",
     "api",
+    "attempts",
+    "cause",
     "history"
 })
 public record OutgoingMessage(

@@ -83,7 +83,7 @@ public final class Commands {
                         throw failure;
                     }
                     String.valueOf(failure.getMessage()).lines().forEach(terminal::error);
-                    return ExitCode.SOFTWARE;
+                    return failure instanceof UsageException ? ExitCode.USAGE : ExitCode.SOFTWARE;
                 })
                 .execute(arguments.toArray(String[]::new));
         if (status == ExitCode.OK && terminal.out().checkError()) {

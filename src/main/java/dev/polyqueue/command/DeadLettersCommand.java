@@ -41,12 +41,13 @@ final class DeadLettersCommand extends ServerCommand {
         Target target = queue.find(console, name);
         try (ProgressLine progress = new ProgressLine(terminal)) {
             for (JsonNode place : target.found().path("deadLetters")) {
-                console.pages(target.path(place, "/dead-letters", Map.of("by", attribute)), page -> {
-                    page.body().path("kinds").forEach(kind -> add(place, (ObjectNode) kind));
-                    read += page.body().path("read").asLong();
-                    progress.show("Counted " + Words.count(read, "message"));
-                    return true;
-                });
+                console.pages(
+                        target.path(place, "/dead-letters", Map.of("by", attribute, "withoutLive", "true")), page -> {
+                            page.body().path("kinds").forEach(kind -> add(place, (ObjectNode) kind));
+                            read += page.body().path("read").asLong();
+                            progress.show("Read " + Words.count(read, "message"));
+                            return true;
+                        });
             }
         }
         List<ObjectNode> sorted = kinds.values().stream()

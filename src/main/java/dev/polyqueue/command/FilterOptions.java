@@ -6,24 +6,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that select messages. The server checks the conditions, but none may be dropped on the way there. */
+/** The options that select messages. Only the server reads the conditions. */
 final class FilterOptions {
-
-    /** The API's parameters that are no conditions. */
-    private static final Set<String> RESERVED =
-            Set.of("api", "account", "region", "group", "after", "limit", "field", "order");
 
     @Option(
             names = "--where",
-            paramLabel = "<name>=<value>",
-            description = "A condition, such as body.customer.id=42, attribute.kind=invoice, search=<text or ID>,"
-                    + " state=inFlight, source=orders or cause=lateDelete. Repeat it for more")
+            paramLabel = "<condition>",
+            description = "A name, one of = != < <= > >=, and a value, such as 'body.amount >= 1000',"
+                    + " attribute.kind=invoice, search=<text or ID>, state=inFlight or 'cause != lateDelete'. A message"
+                    + " without the field never matches. Repeat it for more")
     List<String> conditions = new ArrayList<>();
 
     @Option(
@@ -46,22 +42,14 @@ final class FilterOptions {
     @Mixin
     ZoneOption zone = new ZoneOption();
 
-    /** @param period such as ", sent since 2027-01-05 09:00:00 UTC"; empty if there is none */
+    /** @param period such as ", since 2027-01-05 09:00:00 UTC"; empty if there is none */
     record Filter(Map<String, String> parameters, String period) {}
 
     /** @param implied the conditions that the command adds */
     Filter resolve(Supplier<Instant> clock, Map<String, String> implied) {
         Map<String, String> parameters = new LinkedHashMap<>(implied);
-        for (String condition : conditions) {
-            String[] parts = condition.split("=", 2);
-            // The API ignores most empty values, so an unset shell variable would select everything
-            if (parts.length < 2 || parts[0].isBlank() || (parts[1].isBlank() && !parts[0].contains("."))) {
-                throw new CommandException("--where needs a name and a value, as in body.id=42, not " + condition);
-            }
-            if (RESERVED.contains(parts[0])) {
-                throw new CommandException(parts[0] + " is not a condition for --where. See --help");
-            }
-            add(parameters, parts[0], parts[1]);
+        for (int i = 0; i < conditions.size(); i++) {
+            parameters.put("where." + (i + 1), conditions.get(i));
         }
         if (since == null && until == null) {
             return new Filter(parameters, "");
@@ -71,17 +59,16 @@ final class FilterOptions {
         Instant start = since == null ? null : since.resolve(now, zone.get(), -1);
         Instant end = until == null ? null : until.resolve(now, zone.get(), -1);
         if (start != null && end != null && !start.isBefore(end)) {
-            throw new CommandException(
+            throw new UsageException(
                     "--since (" + zone.text(start) + ") must be earlier than --until (" + zone.text(end) + ")");
         }
-        String event = "archived".equals(parameters.get("state")) ? "finished" : "sent";
-        String period = ", " + event;
+        String period = "archived".equals(implied.get("state")) ? ", finished" : ",";
         if (start != null) {
-            add(parameters, event + "After", start.toString());
+            parameters.put("since", start.toString());
             period += " since " + zone.text(start);
         }
         if (end != null) {
-            add(parameters, event + "Before", end.toString());
+            parameters.put("until", end.toString());
             period += " until " + zone.text(end);
         }
         return new Filter(parameters, period);
@@ -94,15 +81,8 @@ final class FilterOptions {
                 && start.date() != null
                 && end.date() == null
                 && !start.date().equals(end.day(now, zone.get()))) {
-            throw new CommandException("--until needs a date, because --since is not today. Write it like "
-                    + start.date() + "T" + end.time());
-        }
-    }
-
-    private static void add(Map<String, String> parameters, String name, String value) {
-        String other = parameters.putIfAbsent(name, value);
-        if (other != null && !other.equals(value)) {
-            throw new CommandException(name + " cannot be both " + other + " and " + value);
+            throw new UsageException("--until needs a date, because --since is not today. Write it like " + start.date()
+                    + "T" + end.time());
         }
     }
 }

@@ -12,7 +12,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 @Command(name = "find", description = "Search queues and their archives, without receiving any message.")
 final class FindCommand extends ServerCommand {
@@ -44,61 +43,29 @@ final class FindCommand extends ServerCommand {
     @Override
     void run(ConsoleApi console) {
         if (limit < 1 || limit > MAX_LIMIT) {
-            throw new CommandException("--limit must be from 1 to " + MAX_LIMIT + ". For more messages, use export");
+            throw new UsageException("--limit must be from 1 to " + MAX_LIMIT + ". For more messages, use export");
         }
-        Filter filter;
+        if (name == null && (queue.group != null || queue.api != null || queue.region != null)) {
+            throw new UsageException("--group, --api and --region need a queue's name");
+        }
+        Target target = name == null ? null : queue.find(console, name);
+        Filter filter = filters.resolve(
+                () -> target == null ? console.get("/clocks").date() : target.now(), Map.of("limit", PAGE));
+        Map<String, String> query = target == null ? queue.query() : target.scope();
+        query.putAll(filter.parameters());
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            filter = name == null ? searchAll(console, progress) : search(console, queue.find(console, name), progress);
+            console.pages(ConsoleApi.path("/search", query), page -> {
+                page.body().path("results").forEach(this::add);
+                progress.show("Found " + results.size() + ", with "
+                        + Words.count(page.body().path("remaining").asLong(), "queue") + " to go");
+                return results.size() <= limit;
+            });
         }
         List<JsonNode> shown = results.values().stream().limit(limit).toList();
         print(shown, () -> table(shown), "No messages match" + filter.period() + ".");
         if (results.size() > limit) {
             terminal.error("More messages match. Narrow the search, or raise --limit.");
         }
-    }
-
-    private Filter searchAll(ConsoleApi console, ProgressLine progress) {
-        if (queue.group != null || queue.api != null || queue.region != null) {
-            throw new CommandException("--group, --api and --region need a queue's name");
-        }
-        Filter filter = filters.resolve(() -> console.get("/clocks").date(), Map.of("limit", PAGE));
-        Map<String, String> query = queue.query();
-        query.putAll(filter.parameters());
-        console.pages(ConsoleApi.path("/search", query), page -> {
-            page.body().path("results").forEach(this::add);
-            progress.show("Found " + results.size() + ", with "
-                    + Words.count(page.body().path("remaining").asLong(), "queue") + " to go");
-            return results.size() <= limit;
-        });
-        return filter;
-    }
-
-    private Filter search(ConsoleApi console, Target target, ProgressLine progress) {
-        Filter filter = filters.resolve(target::now, Map.of("limit", PAGE));
-        Map<String, String> query = new LinkedHashMap<>(filter.parameters());
-        if (list(console, target, query, progress) && query.putIfAbsent("state", "archived") == null) {
-            list(console, target, query, progress);
-        }
-        return filter;
-    }
-
-    /** Returns whether it has read all groups to their ends. */
-    private boolean list(ConsoleApi console, Target target, Map<String, String> query, ProgressLine progress) {
-        boolean namesGroups = target.consumerGroups().size() > 1;
-        for (Target group : target.groups()) {
-            ObjectNode place = place(group, namesGroups);
-            boolean isRead = console.pages(group.path("/messages", query), page -> {
-                page.body()
-                        .path("messages")
-                        .forEach(message -> add(place.deepCopy().set("message", message)));
-                progress.show("Found " + results.size() + " so far");
-                return results.size() <= limit;
-            });
-            if (!isRead) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** A message that is received or archived during the search can come twice. Its later state wins. */
@@ -109,18 +76,10 @@ final class FindCommand extends ServerCommand {
         results.put(identity, result);
     }
 
-    /** The fields of a result that say where its message is. */
-    private static ObjectNode place(Target group, boolean namesGroup) {
-        boolean isDead = group.found().has("deadLettersOf");
-        ObjectNode place = (ObjectNode) group.found().deepCopy();
-        place.retain("api", "account", "region", "key", "group")
-                .put("queue", group.field(isDead ? "groupName" : "name"));
-        return namesGroup ? place.put("consumerGroup", group.field(isDead ? "deadLettersOf" : "groupName")) : place;
-    }
-
     private Table table(List<JsonNode> shown) {
         String sent = "SENT (" + filters.zone.name() + ")";
-        Table table = new Table("QUEUE", "GROUP", "API", "ACCOUNT", "REGION", "ID", "STATE", sent, "BODY");
+        Table table = new Table(
+                "QUEUE", "GROUP", "API", "ACCOUNT", "REGION", "ID", "STATE", "ATTEMPTS", "CAUSE", sent, "BODY");
         boolean accounts = varies(shown, "account");
         boolean regions = varies(shown, "region");
         for (JsonNode result : shown) {
@@ -136,10 +95,21 @@ final class FindCommand extends ServerCommand {
                             + (message.has("archived")
                                     ? " (" + message.at("/archived/outcome").asString() + ")"
                                     : ""),
+                    attempts(message),
+                    message.at("/cause/kind").asString(""),
                     filters.zone.cell(Instant.parse(message.path("sent").asString())),
                     body(message));
         }
         return table;
+    }
+
+    /** A dead letter's receive count may have begun again, but its attempts keep their numbers. */
+    private static @Nullable Integer attempts(JsonNode message) {
+        return message.path("attempts")
+                .valueStream()
+                .map(attempt -> attempt.path("number").asInt())
+                .max(Integer::compare)
+                .orElse(null);
     }
 
     private static String body(JsonNode message) {

@@ -2,6 +2,7 @@ package dev.polyqueue.command;
 
 import dev.polyqueue.command.ServerClient.Answer;
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 @Command(name = "queues", description = "List the queues with their counts, oldest message and pauses.")
 final class QueuesCommand extends ServerCommand {
@@ -37,6 +40,9 @@ final class QueuesCommand extends ServerCommand {
     @Option(names = "--account", paramLabel = "<id>", description = "Only those of this account, or of default")
     @Nullable
     String account;
+
+    @Option(names = "--groups", description = "Give each OCI consumer group its own row")
+    boolean groups;
 
     @Mixin
     ZoneOption zone = new ZoneOption();
@@ -81,35 +87,62 @@ final class QueuesCommand extends ServerCommand {
         return true;
     }
 
-    private static boolean isCounted(List<JsonNode> queues) {
+    private boolean isCounted(List<JsonNode> queues) {
         return queues.stream()
-                .allMatch(queue ->
-                        queue.has("visible") && queue.path("secondsSinceCount").asLong(0) <= FRESH_SECONDS);
+                .allMatch(queue -> queue.has("visible")
+                        && queue.path("secondsSinceCount").asLong(0) <= FRESH_SECONDS
+                        && (!groups
+                                || queue.has("groupCounts")
+                                || queue.path("consumerGroupCount").asInt() == 1));
     }
 
     private Table table(List<JsonNode> queues) {
         Table table = new Table(
-                "QUEUE", "API", "ACCOUNT", "REGION", "VISIBLE", "IN FLIGHT", "DELAYED", "DEAD", "OLDEST", "PAUSED");
+                "QUEUE",
+                "GROUP",
+                "API",
+                "ACCOUNT",
+                "REGION",
+                "VISIBLE",
+                "IN FLIGHT",
+                "DELAYED",
+                "DEAD",
+                "OLDEST",
+                "PAUSED");
         boolean accounts = varies(queues, "account");
         boolean regions = varies(queues, "region");
         for (JsonNode queue : queues) {
-            table.add(
-                    queue.path("name").asString(),
-                    queue.path("api").asString(),
-                    accounts ? queue.path("account").asString() : null,
-                    regions ? queue.path("region").asString() : null,
-                    count(queue, "visible"),
-                    count(queue, "inFlight"),
-                    count(queue, "delayed"),
-                    // Elsewhere, dead letters are counted in their own queue's row
-                    queue.path("api").asString().equals("OCI") ? count(queue, "deadLetters") : null,
-                    queue.has("oldest")
-                            ? Words.age(Duration.between(
-                                    Instant.parse(queue.path("oldest").asString()), now))
-                            : "-",
-                    queue.path("pauses").isEmpty() ? "no" : PauseCommand.describe(queue.path("pauses"), zone));
+            for (JsonNode row : groups && queue.has("groupCounts") ? queue.path("groupCounts") : List.of(queue)) {
+                table.add(
+                        queue.path("name").asString(),
+                        row.path("groupName").asString(""),
+                        queue.path("api").asString(),
+                        accounts ? queue.path("account").asString() : null,
+                        regions ? queue.path("region").asString() : null,
+                        count(row, "visible"),
+                        count(row, "inFlight"),
+                        count(row, "delayed"),
+                        // Elsewhere, dead letters are counted in their own queue's row
+                        queue.path("api").asString().equals("OCI") ? count(row, "deadLetters") : null,
+                        row.has("oldest")
+                                ? Words.age(Duration.between(
+                                        Instant.parse(row.path("oldest").asString()), now))
+                                : "-",
+                        pauses(queue, row));
+            }
         }
         return table;
+    }
+
+    /** A group's row has its own pauses, its dead-letter queue's and the whole queue's. */
+    private String pauses(JsonNode queue, JsonNode row) {
+        String group = row.path("group").asString("");
+        ArrayNode pauses = (ArrayNode) queue.path("pauses").deepCopy();
+        pauses.removeIf(pause -> row.has("group")
+                && pause.has("group")
+                && !Set.of(group, ConsumerGroup.deadLetterGroup(group))
+                        .contains(pause.path("group").asString()));
+        return pauses.isEmpty() ? "no" : PauseCommand.describe(pauses, zone);
     }
 
     private static @Nullable Long count(JsonNode queue, String field) {

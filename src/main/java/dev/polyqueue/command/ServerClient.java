@@ -59,15 +59,22 @@ record ServerClient(
 
         private final int status;
         private final String code;
+        private final String detail;
 
-        private RefusedException(int status, String code, String message) {
+        private RefusedException(int status, String code, String message, String detail) {
             super(message);
+            this.detail = detail;
             this.status = status;
             this.code = code;
         }
 
         int status() {
             return status;
+        }
+
+        /** The server's own words; empty if it has sent none. */
+        String detail() {
+            return detail;
         }
 
         boolean hasCode(String expected) {
@@ -188,7 +195,8 @@ record ServerClient(
                     "",
                     authorization == null
                             ? url + " requires a login. Use --user, or set POLYQUEUE_USER"
-                            : url + " has refused the user name or password");
+                            : url + " has refused the user name or password",
+                    "");
         }
         InputStream body = connection.getErrorStream();
         JsonNode problem = body == null
@@ -198,7 +206,8 @@ record ServerClient(
         return new RefusedException(
                 status,
                 problem.path("code").asString(""),
-                url + " has answered with status " + status + (detail.isEmpty() ? "" : ": " + detail));
+                url + " has answered with status " + status + (detail.isEmpty() ? "" : ": " + detail),
+                detail);
     }
 
     /** Empty if the body is not such JSON, as when a proxy has answered. */

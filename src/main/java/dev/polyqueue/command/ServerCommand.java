@@ -1,5 +1,6 @@
 package dev.polyqueue.command;
 
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,14 @@ abstract class ServerCommand implements Runnable {
 
     @Override
     public final void run() {
-        run(new ConsoleApi(server.connect()));
+        try {
+            run(new ConsoleApi(server.connect()));
+        } catch (ServerClient.RefusedException refused) {
+            // The requests consist of the options, which the server checks
+            throw refused.status() == HttpURLConnection.HTTP_BAD_REQUEST && refused.hasCode("InvalidRequest")
+                    ? new UsageException(refused.detail())
+                    : refused;
+        }
     }
 
     abstract void run(ConsoleApi console);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,6 +20,13 @@ record Target(JsonNode found) {
     /** The time on its account's clock. */
     Instant now() {
         return Instant.parse(field("now"));
+    }
+
+    /** The parameters that limit a search of all queues to it. */
+    Map<String, String> scope() {
+        Map<String, String> query = new LinkedHashMap<>(Map.of("queue", field("key")));
+        Stream.of("api", "account", "region", "group").filter(found::has).forEach(name -> query.put(name, field(name)));
+        return query;
     }
 
     /** @param rest below the queue's path */

@@ -51,7 +51,7 @@ sealed interface TimeArgument {
             LocalDateTime local = day.atTime(time);
             List<ZoneOffset> offsets = used.getRules().getValidOffsets(local);
             if (offsets.size() != 1) {
-                throw new CommandException(local + (offsets.isEmpty() ? " does not exist in " : " occurs twice in ")
+                throw new UsageException(local + (offsets.isEmpty() ? " does not exist in " : " occurs twice in ")
                         + used + ", because the clocks change. Add an offset, as in " + local
                         + used.getRules().getTransition(local).getOffsetBefore());
             }

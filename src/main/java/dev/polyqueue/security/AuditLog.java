@@ -2,6 +2,7 @@ package dev.polyqueue.security;
 
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.task.TaskEndedEvent;
+import dev.polyqueue.platform.condition.Condition;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.provisioning.Difference;
@@ -146,7 +147,10 @@ public class AuditLog {
                 .entrySet().stream()
                         .filter(each -> !PARAMETERS.contains(each.getKey()))
                         .limit(MAX_FILTER_CONDITIONS)
-                        .map(each -> safe(each.getKey() + "=" + each.getValue()))
+                        .map(each -> safe(
+                                Condition.isParameter(each.getKey())
+                                        ? Condition.parse(each.getValue()).toString()
+                                        : each.getKey() + "=" + each.getValue()))
                         .collect(Collectors.joining("&"));
         String group = parameters.get("group");
         return "%s queue=%s api=%s account=%s region=%s%s filter=%s"

@@ -1,15 +1,18 @@
 package dev.polyqueue.security;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
+import dev.polyqueue.platform.condition.Condition;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.lang3.ArrayUtils;
 import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Replaces the message content in a search's conditions with digests. They have a secret key, so that a log's reader
@@ -29,6 +32,8 @@ public final class ConditionRedactor {
             "except",
             "withoutSource",
             "withoutAttribute",
+            "since",
+            "until",
             "sentAfter",
             "sentBefore",
             "finishedAfter",
@@ -41,7 +46,7 @@ public final class ConditionRedactor {
     private static final int DIGITS = 12;
 
     /** A selection's conditions pass through twice. */
-    private static final Pattern EMPTY_OR_DIGEST = Pattern.compile("(" + PREFIX + "[0-9a-f]{" + DIGITS + "})?");
+    private static final Pattern DIGEST = Pattern.compile(PREFIX + "[0-9a-f]{" + DIGITS + "}");
 
     private final ClusterSecretService secrets;
 
@@ -51,18 +56,30 @@ public final class ConditionRedactor {
 
     /** Returns a search's parameters as they may be logged or stored. */
     public Map<String, String> redact(Map<String, String> parameters) {
+        Supplier<byte[]> secret = SingletonSupplier.of(
+                () -> secrets.getOrCreate(SECRET, KeyGenerators.secureRandom(SECRET_BYTES)::generateKey));
         Map<String, String> redacted = new HashMap<>(parameters);
-        if (parameters.entrySet().stream().anyMatch(each -> isContent(each.getKey(), each.getValue()))) {
-            byte[] secret = secrets.getOrCreate(SECRET, KeyGenerators.secureRandom(SECRET_BYTES)::generateKey);
-            redacted.replaceAll((name, value) -> isContent(name, value) ? digest(secret, value) : value);
-        }
+        redacted.replaceAll((name, value) -> {
+            if (!Condition.isParameter(name)) {
+                return isContent(name, value) ? digest(secret.get(), value) : value;
+            }
+            Condition typed = Condition.parse(value);
+            return isContent(typed.name(), typed.value())
+                    ? typed.name() + typed.operator() + digest(secret.get(), typed.value())
+                    : value;
+        });
         return redacted;
+    }
+
+    public static boolean isDigest(String value) {
+        return DIGEST.matcher(value).matches();
     }
 
     private static boolean isContent(String name, String value) {
         return !AuditLog.PARAMETERS.contains(name)
                 && !PLAIN_CONDITIONS.contains(name)
-                && !EMPTY_OR_DIGEST.matcher(value).matches();
+                && !value.isEmpty()
+                && !isDigest(value);
     }
 
     /** Unlike an HMAC, PostgreSQL can compute it without an extension. A truncated hash cannot be extended. */

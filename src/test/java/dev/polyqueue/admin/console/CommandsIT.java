@@ -242,7 +242,7 @@ class CommandsIT {
         assertThat(run(1, "redrive orders -y")).endsWith(" are in dead\n");
         assertThat(json(client, "find --where cause=none").findValuesAsString("body"))
                 .containsExactly("stray");
-        assertThat(run(1, "find --where cause=late")).contains("cause must be lateDelete");
+        assertThat(run(2, "find --where cause=late")).contains("cause must be lateDelete");
 
         assertThat(json(client, "redrive dead --where attribute.kind=invoice --rate 50 -y")
                         .get("done")
@@ -279,25 +279,26 @@ class CommandsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --where search=                       | needs a name and a value
-            --where search                        | needs a name and a value
+            --where search=                       | has no value
+            --where search                        | has no operator
             --where body.a=1 --where body.a=2     | cannot be both 1 and 2
-            --where group=other                   | is not a condition
-            --where =red                          | needs a name and a value
-            --where field=customer.id=42          | is not a condition
-            --where order=oldest                  | is not a condition
+            --where group=other                   | name must be
+            --where =red                          | has no name
+            --where field=customer.id=42          | name must be
+            --where order=oldest                  | name must be
             --where withoutSource=false           | must be true
             --where withoutSource=True            | must be true
             --where except=,                      | except must be message IDs
             --since 2020-01-05T09:00 --until 10:00 | like 2020-01-05T10:00
-            --where colour=red                    | Unknown parameter colour
+            --where colour=red                    | attribute.<name>, search, bodyContains, cause
             --since 1h --until 2h                 | must be earlier than
+            --where body.a>=many                  | needs a number
             --rate 0                              | perSecond
             """)
     void aConditionThatCannotBeMetDeletesNothing(String options, String reason) {
         client.send(client.createQueue("orders"), "a");
 
-        assertThat(run(1, "delete orders -y " + options)).contains(reason);
+        assertThat(run(2, "delete orders -y " + options)).contains(reason);
         assertThat(client.bodies("orders")).hasSize(1);
     }
 

@@ -12,6 +12,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 
@@ -42,13 +43,26 @@ class IncidentLogIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"search", "bodyContains", "body.email", "attribute.email", "messageGroup"})
-    void aConditionsValueIsNeitherLoggedNorStored(String name) {
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            search=jane@example.com                    | search=
+            bodyContains=jane@example.com              | bodyContains=
+            body.email=jane@example.com                | body.email=
+            attribute.email=jane@example.com           | attribute.email=
+            messageGroup=jane@example.com              | messageGroup=
+            where=search = 'jane@example.com'          | search=
+            where.1=body.email == "jane@example.com"   | body.email=
+            where=attribute.email=jane@example.com     | attribute.email=
+            where=messageGroup=jane@example.com        | messageGroup=
+            where=body.copy != jane@example.com        | body.copy!=
+            where=body.card >= 4111222233334444        | body.card>=
+            """)
+    void aConditionsValueIsNeitherLoggedNorStored(String parameter, String logged) {
+        String value = logged.endsWith(">=") ? "4111222233334444" : "jane@example.com";
         String email = "jane@example.com";
         String queue = client.createQueue("orders");
         client.send(queue, "other");
         client.sqs.sendMessage(message -> message.queueUrl(queue)
-                .messageBody("{\"email\": \"" + email + "\"}")
+                .messageBody("{\"email\": \"" + email + "\", \"copy\": 1, \"card\": 5e15}")
                 .messageGroupId(email)
                 .messageAttributes(Map.of(
                         "email",
@@ -56,7 +70,8 @@ class IncidentLogIT {
                                 .dataType("String")
                                 .stringValue(email)
                                 .build())));
-        String filter = name + "=" + email + "&withoutAttribute=paid";
+        String[] parts = parameter.split("=", 2);
+        String filter = parts[0] + "=" + ConsoleClient.encode(parts[1]) + "&withoutAttribute=paid";
         String selection =
                 client.post("/orders/selections?" + filter, "").get("id").asString();
         await().until(() -> client.get("/orders/selections/" + selection)
@@ -70,15 +85,15 @@ class IncidentLogIT {
 
         assertThat(await().until(() -> lines("task "), found -> found.size() == 2))
                 .allSatisfy(line ->
-                        assertThat(line).contains(" filter=" + name + "=" + digest(email) + "&withoutAttribute=paid "));
-        assertThat(lines(email)).isEmpty();
+                        assertThat(line).contains(" filter=" + logged + digest(value) + "&withoutAttribute=paid "));
+        assertThat(lines(value)).isEmpty();
         assertThat(TestServer.shared()
                         .database()
                         .jdbc()
                         .queryForList(
                                 "SELECT t::text FROM bulk_task t WHERE account = ?", String.class, client.account))
                 .hasSize(3)
-                .noneMatch(row -> row.contains(email));
+                .noneMatch(row -> row.contains(value));
     }
 
     @ParameterizedTest

@@ -3,11 +3,10 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.concurrent.Deadline;
-import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** Searches the consumer groups of all queues in turn, one page at a time. */
+/** Searches the consumer groups and archives of all queues, or of one, in turn, one page at a time. */
 @Service
 @ConditionalOnConsole
 class AllQueuesSearchService {
@@ -57,6 +55,7 @@ class AllQueuesSearchService {
     private final ArchiveService archives;
     private final ArchivePolicy policy;
     private final ApiRegistry apis;
+    private final DeadLetterCauseFinder causes;
 
     AllQueuesSearchService(
             QueueCatalog catalog,
@@ -64,46 +63,62 @@ class AllQueuesSearchService {
             MessageSearchService messages,
             ArchiveService archives,
             ArchivePolicy policy,
-            ApiRegistry apis) {
+            ApiRegistry apis,
+            DeadLetterCauseFinder causes) {
         this.catalog = catalog;
         this.search = search;
         this.messages = messages;
         this.archives = archives;
         this.policy = policy;
         this.apis = apis;
+        this.causes = causes;
     }
 
-    SearchResults search(Map<String, String> parameters, @Nullable String account, String after, int limit) {
+    /** @param only the queue to search; null for all of the account's */
+    SearchResults search(
+            Map<String, String> parameters,
+            @Nullable String account,
+            @Nullable QueueReference only,
+            String after,
+            int limit) {
         Matcher cursor = CURSOR.matcher(after);
         if (!cursor.matches()) {
             throw new InvalidRequestException("after must be the next value from an earlier response");
         }
-        if (Stream.of("api", "region", "group", "except").anyMatch(parameters::containsKey)) {
+        Map<String, String> others = ConsoleMessageFilter.withoutPaging(parameters);
+        others.remove("queue");
+        SearchParameters given = SearchParameters.of(others);
+        if (only == null && Stream.of("api", "region", "group", "except").anyMatch(given.plain()::containsKey)) {
             throw new InvalidRequestException(
                     "This search covers all of an account's queues, so it does not accept api, region or group,"
-                            + " nor except");
+                            + " nor except. Add a queue");
         }
         Place first = new Place(
                 cursor.group("archived") != null,
                 Integer.parseInt(Objects.requireNonNullElse(cursor.group("depth"), "0")),
                 Integer.parseInt(cursor.group("group")));
         SearchCursor position = MessageKeys.parseCursor(cursor.group("key"));
-        Map<String, String> others = ConsoleMessageFilter.withoutPaging(parameters);
-        BiPredicate<Message, ConsumerGroup> hasCause = DeadLetterCauseFinder.condition(others.remove("cause"));
-        Map<Provider, ConsoleMessageFilter> filters = apis.all().stream()
-                .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> ConsoleMessageFilter.of(others, api)));
+        Queue named = only == null ? null : catalog.find(only);
+        String group = parameters.get("group");
+        ConsumerGroup chosen = named == null || group == null ? null : catalog.consumerGroup(named, group);
         AccountFilter accounts = AccountFilter.of(account, apis);
-        List<Entry> queues = catalog.all().stream()
-                .filter(entry -> accounts.includes(entry.queue().account()))
-                .toList();
-        MessageState state = filters.values().iterator().next().criteria().state();
+        List<Entry> queues = named != null
+                ? List.of(catalog.currentEntry(named))
+                : catalog.all().stream()
+                        .filter(entry -> accounts.includes(entry.queue().account()))
+                        .toList();
+        // Also refuses invalid parameters if there is nothing to search
+        MessageState state = ConsoleMessageFilter.of(given, named == null ? apis.of(Provider.AWS) : apis.of(named))
+                .criteria()
+                .state();
         Deque<Target> targets = targets(queues, state)
+                .filter(target -> chosen == null || target.consumerGroup.id() == chosen.id())
                 .filter(target -> Place.ORDER.compare(target.place(), first) >= 0)
                 .sorted(Comparator.comparing(Target::place, Place.ORDER))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         boolean resumes = !targets.isEmpty() && targets.element().place().equals(first);
         List<SearchResult> results = new ArrayList<>();
-        String next = searchInTurn(targets, filters, hasCause, resumes ? position : null, limit, results);
+        String next = searchInTurn(targets, given, resumes ? position : null, limit, results);
         long remaining = targets.stream()
                 .map(target -> target.entry.queue().id())
                 .distinct()
@@ -165,8 +180,7 @@ class AllQueuesSearchService {
      */
     private @Nullable String searchInTurn(
             Deque<Target> targets,
-            Map<Provider, ConsoleMessageFilter> filters,
-            BiPredicate<Message, ConsumerGroup> hasCause,
+            SearchParameters given,
             @Nullable SearchCursor position,
             int limit,
             List<SearchResult> results) {
@@ -174,15 +188,8 @@ class AllQueuesSearchService {
         while (!targets.isEmpty()) {
             Target target = targets.element();
             Queue queue = target.entry.queue();
-            ConsoleMessageFilter filter = Objects.requireNonNull(
-                            filters.get(queue.key().provider()))
-                    .and(message -> hasCause.test(message, target.consumerGroup));
-            MessagePage found = search.page(
-                    queue,
-                    target.consumerGroup,
-                    target.place.archived ? filter.inArchive() : filter,
-                    position,
-                    limit - results.size());
+            ConsoleMessageFilter filter = causes.filter(given, queue, target.consumerGroup, target.place.archived);
+            MessagePage found = search.page(queue, target.consumerGroup, filter, position, limit - results.size());
             found.messages().forEach(message -> results.add(result(target, found.now(), message)));
             if (found.next() != null) {
                 return target.place().cursor() + ":" + found.next();
@@ -209,7 +216,7 @@ class AllQueuesSearchService {
                 queue.key().name(),
                 apis.of(queue) instanceof ConsumerGroupActions ? consumerGroup.name() : null,
                 queue.consumerGroups().size() > 1 && apis.of(queue) instanceof ConsumerGroupActions actions
-                        ? actions.groupName(queue, queue.ownerOf(consumerGroup))
+                        ? actions.shortGroupName(queue, queue.ownerOf(consumerGroup))
                         : null,
                 consumerGroup.isDeadLetterGroup() || !target.entry.sources().isEmpty(),
                 now,

@@ -1,5 +1,8 @@
 package dev.polyqueue.admin.console.message;
 
+import static dev.polyqueue.platform.condition.Condition.ATTRIBUTE;
+import static dev.polyqueue.platform.condition.Condition.FIELD;
+
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -9,6 +12,8 @@ import dev.polyqueue.engine.message.search.ArchiveCriteria;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.platform.condition.Condition;
+import dev.polyqueue.platform.condition.Operator;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -22,6 +27,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 /**
@@ -59,8 +65,6 @@ public record ConsoleMessageFilter(
             "finishedBefore",
             "outcome");
 
-    private static final String FIELD = "body.";
-    private static final String ATTRIBUTE = "attribute.";
     private static final String WITHOUT = "withoutAttribute";
     private static final String WITHOUT_SOURCE = "withoutSource";
     private static final String EXCEPT = "except";
@@ -76,10 +80,20 @@ public record ConsoleMessageFilter(
     private static final int ALL_BYTES = 1 << 28;
 
     /**
+     * For parameters without a cause. A user's go to {@link DeadLetterCauseFinder#filter}.
+     *
      * @param api the API of the queue, which knows the format of message IDs
      * @throws InvalidRequestException if a parameter is unknown or invalid
      */
     public static ConsoleMessageFilter of(Map<String, String> parameters, QueueAdminAdapter api) {
+        SearchParameters given = SearchParameters.of(parameters);
+        Assert.isTrue(given.causes().isEmpty(), "A cause needs a consumer group");
+        return of(given, api);
+    }
+
+    /** Leaves the causes to the caller. */
+    static ConsoleMessageFilter of(SearchParameters given, QueueAdminAdapter api) {
+        Map<String, String> parameters = given.plain();
         String inBody = parameters.getOrDefault("bodyContains", "");
         String inAttributes = "";
         boolean needsBody = false;
@@ -117,14 +131,26 @@ public record ConsoleMessageFilter(
                 exact = exact.and(message -> !message.isOrRepeats(excluded));
             } else if (!OPTIONS.contains(name)) {
                 throw new InvalidRequestException("Unknown parameter " + name
-                        + ". You can filter messages by search, state, sentAfter, sentBefore, messageGroup,"
+                        + ". You can filter messages by where, search, state, cause, since, until, sentAfter, sentBefore, messageGroup,"
                         + " source, bodyContains, body.<field>, attribute.<name>, withoutAttribute,"
                         + " withoutSource, except, finishedAfter, finishedBefore and outcome");
             }
         }
+        for (Comparison comparison : given.comparisons()) {
+            exact = exact.and(comparison::test);
+            Condition condition = comparison.condition();
+            String required = condition.operator() == Operator.EQUAL ? condition.value() : "";
+            if (condition.name().startsWith(FIELD)) {
+                searched = required.isEmpty() ? searched : TextSearch.exactly(required);
+                inBody = inBody.isEmpty() && NEVER_ESCAPED.matcher(required).matches() ? required : inBody;
+                needsBody = true;
+            } else if (condition.name().startsWith(ATTRIBUTE) && (inAttributes.isEmpty() || !required.isEmpty())) {
+                inAttributes = required.isEmpty() ? condition.name().substring(ATTRIBUTE.length()) : required;
+            }
+        }
         String messageGroup = parameters.getOrDefault("messageGroup", "");
         if (!messageGroup.isEmpty()) { // the database filters by message group only in FIFO queues
-            exact = exact.and(message -> messageGroup.equals(MessageView.messageGroup(message)));
+            exact = exact.and(message -> messageGroup.equals(groupOrChannel(message)));
         }
         String search = parameters.getOrDefault("search", "").strip();
         List<Long> ids = search.isEmpty() ? List.of() : api.idsOf(search);
@@ -156,6 +182,9 @@ public record ConsoleMessageFilter(
                 time("sentBefore", parameters.get("sentBefore"), Long.MAX_VALUE),
                 archive,
                 needsBody || !fields.isEmpty() ? ALL_BYTES : PREVIEW_BYTES);
+        if (criteria.sentFrom() > criteria.sentUntil() || archive.finishedFrom() > archive.finishedUntil()) {
+            throw new InvalidRequestException("The period ends before it begins");
+        }
         return new ConsoleMessageFilter(criteria, exact, needsBody, searched, fields);
     }
 
@@ -177,6 +206,11 @@ public record ConsoleMessageFilter(
         return new ConsoleMessageFilter(other, exact, needsBody, searched, fields);
     }
 
+    /** Returns a filter that also leaves out the messages sent from this time on, in epoch milliseconds. */
+    public ConsoleMessageFilter sentBefore(long end) {
+        return new ConsoleMessageFilter(criteria.sentBefore(end), exact, needsBody, searched, fields);
+    }
+
     public boolean isOfArchive() {
         return criteria.state() == MessageState.ARCHIVED;
     }
@@ -189,6 +223,12 @@ public record ConsoleMessageFilter(
 
     ConsoleMessageFilter and(Predicate<Message> condition) {
         return new ConsoleMessageFilter(criteria, exact.and(condition), needsBody, searched, fields);
+    }
+
+    static @Nullable String groupOrChannel(Message message) {
+        return message.channel() == null
+                ? MessageView.messageGroup(message)
+                : message.channel().name();
     }
 
     /** The text of an attribute; null if there is none. */

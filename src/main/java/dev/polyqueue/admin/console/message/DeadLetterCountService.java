@@ -15,6 +15,7 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
@@ -43,8 +44,15 @@ class DeadLetterCountService {
     private final MessageSearchService search;
     private final ApiRegistry apis;
     private final ClockRegistry clocks;
+    private final TopicService topics;
 
-    DeadLetterCountService(QueueCatalog catalog, MessageSearchService search, ApiRegistry apis, ClockRegistry clocks) {
+    DeadLetterCountService(
+            QueueCatalog catalog,
+            MessageSearchService search,
+            ApiRegistry apis,
+            ClockRegistry clocks,
+            TopicService topics) {
+        this.topics = topics;
         this.clocks = clocks;
         this.catalog = catalog;
         this.search = search;
@@ -52,7 +60,11 @@ class DeadLetterCountService {
     }
 
     DeadLetterCounts count(
-            QueueReference reference, @Nullable String group, @Nullable String by, @Nullable String after) {
+            QueueReference reference,
+            @Nullable String group,
+            @Nullable String by,
+            boolean withoutLive,
+            @Nullable String after) {
         SearchCursor start = MessageKeys.parseCursor(after);
         if (start != null && start.after().archived()) {
             throw new InvalidRequestException("after must come from an earlier response, but is " + after);
@@ -61,7 +73,7 @@ class DeadLetterCountService {
         SearchCriteria all = ConsoleMessageFilter.of(Map.of(), apis.of(queue))
                 .withOrder(SearchOrder.LAST_SENT_FIRST, false)
                 .criteria();
-        return new Count(queue, catalog.consumerGroup(queue, group), all, by).continueAfter(start);
+        return new Count(queue, catalog.consumerGroup(queue, group), all, by, withoutLive).continueAfter(start);
     }
 
     private record Key(
@@ -75,14 +87,27 @@ class DeadLetterCountService {
         private final ConsumerGroup consumerGroup;
         private final SearchCriteria all;
         private final @Nullable String attribute;
+
+        /** A queue that is no dead-letter queue can still hold old dead letters, but its other messages are live. */
+        private final boolean countsDirect;
+
         private final Map<Key, DeadLetterKind> kinds = new LinkedHashMap<>();
         private final Set<String> attributes = new TreeSet<>();
 
-        Count(Queue queue, ConsumerGroup consumerGroup, SearchCriteria all, @Nullable String attribute) {
+        Count(
+                Queue queue,
+                ConsumerGroup consumerGroup,
+                SearchCriteria all,
+                @Nullable String attribute,
+                boolean withoutLive) {
             this.queue = queue;
             this.consumerGroup = consumerGroup;
             this.all = all;
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
+            this.countsDirect = !withoutLive
+                    || consumerGroup.isDeadLetterGroup()
+                    || !catalog.currentEntry(queue).sources().isEmpty()
+                    || topics.isDeadLetterQueue(queue.key());
         }
 
         DeadLetterCounts continueAfter(@Nullable SearchCursor position) {
@@ -107,6 +132,9 @@ class DeadLetterCountService {
             String value = attribute == null ? null : ConsoleMessageFilter.attribute(message, attribute);
             Instant sent = Instant.ofEpochMilli(message.sentAt());
             DeadLetterCause cause = DeadLetterCause.of(message, consumerGroup).orElse(null);
+            if (cause == null && !countsDirect) {
+                return;
+            }
             kinds.merge(
                     new Key(source, cause == null ? null : cause.kind(), value),
                     new DeadLetterKind(source, cause, value, 1, sent, sent),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attributes the attribute names that occur in these messages
  * @param now the time on the account's clock
- * @param read how many messages were counted
+ * @param read how many messages were examined
  * @param next the {@code after} parameter for the next page; absent on the last page
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

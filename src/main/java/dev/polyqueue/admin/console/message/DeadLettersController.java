@@ -31,6 +31,7 @@ class DeadLettersController {
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
      * @param by the name of an attribute to count by as well, such as one that holds an error type
+     * @param withoutLive whether to leave out the messages that were sent directly, unless it is a dead-letter queue
      * @param after the value of {@code next} in the previous response
      */
     @GetMapping
@@ -38,7 +39,8 @@ class DeadLettersController {
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String by,
+            @RequestParam(defaultValue = "false") boolean withoutLive,
             @RequestParam(required = false) @Nullable String after) {
-        return () -> deadLetters.count(reference, group, by, after);
+        return () -> deadLetters.count(reference, group, by, withoutLive, after);
     }
 }

@@ -130,7 +130,7 @@ class MessageBrowseService {
             for (FoundMessage found : step.messages()) {
                 unused--;
                 if (filter.exact().test(found.message())) {
-                    messages.add(MessageView.inList(queue, apis.of(queue), found, now, filter));
+                    messages.add(MessageView.inList(queue, consumerGroup, apis.of(queue), found, now, filter));
                 } else {
                     rejected++;
                 }

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.nio.ByteBuffer;
@@ -48,10 +49,10 @@ import org.springframework.util.StringUtils;
  * @param replayOf the ID of the message that it repeats; absent unless it is a replay
  * @param attributes the attributes that the sender set; absent in a list
  * @param systemAttributes the attributes that the API set; absent in a list
- * @param attempts the first and the latest attempts, oldest first, including those that made it a dead letter; absent
- *     in a list
+ * @param attempts the first and the latest attempts, oldest first, including those that made it a dead letter. A list
+ *     or an export leaves it out if there are none
  * @param history the events that this server has seen; absent in a list, or if the test tools are off
- * @param cause why it is a dead letter; absent in a list, or if it is not known to be one
+ * @param cause why it is a dead letter; absent if it is not known to be one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MessageView(
@@ -125,17 +126,23 @@ public record MessageView(
 
     /** @param now the time on the account's clock */
     public static MessageView inList(Queue queue, QueueAdminAdapter api, FoundMessage found, long now) {
-        return preview(queue, api, found, now, null, null);
+        return preview(queue, api, found, now, null, null, null);
     }
 
-    /** Includes the excerpt and the JSON fields that the filter asks for. */
+    /** Includes the excerpt and the JSON fields that the filter asks for, and the cause. */
     static MessageView inList(
-            Queue queue, QueueAdminAdapter api, FoundMessage found, long now, ConsoleMessageFilter filter) {
+            Queue queue,
+            ConsumerGroup group,
+            QueueAdminAdapter api,
+            FoundMessage found,
+            long now,
+            ConsoleMessageFilter filter) {
         byte[] body = found.message().body();
         Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();
         String excerpt = searched == null ? null : searched.excerpt(body);
-        return preview(queue, api, found, now, excerpt, filter.fields().isEmpty() ? null : fields);
+        DeadLetterCause cause = DeadLetterCause.of(found.message(), group).orElse(null);
+        return preview(queue, api, found, now, excerpt, filter.fields().isEmpty() ? null : fields, cause);
     }
 
     private static MessageView preview(
@@ -144,9 +151,29 @@ public record MessageView(
             FoundMessage found,
             long now,
             @Nullable String excerpt,
-            @Nullable Map<String, String> fields) {
+            @Nullable Map<String, String> fields,
+            @Nullable DeadLetterCause cause) {
         String decoded = decodedPreview(found.message().body());
-        return of(queue, api, found, now, PREVIEW_LENGTH, decoded, excerpt, fields, null, null, null, null, null, null);
+        return of(
+                queue,
+                api,
+                found,
+                now,
+                PREVIEW_LENGTH,
+                decoded,
+                excerpt,
+                fields,
+                null,
+                null,
+                null,
+                attemptsIfAny(found.message()),
+                null,
+                cause);
+    }
+
+    private static @Nullable List<AttemptView> attemptsIfAny(Message message) {
+        List<AttemptView> attempts = AttemptView.of(message.attempts());
+        return attempts.isEmpty() ? null : attempts;
     }
 
     /** @param now the time on the account's clock */
@@ -178,7 +205,12 @@ public record MessageView(
 
     /** The complete message without its decoded body and history, for an export file. */
     public static MessageView exported(
-            Queue queue, QueueAdminAdapter api, FoundMessage found, long now, @Nullable String deduplicationId) {
+            Queue queue,
+            ConsumerGroup group,
+            QueueAdminAdapter api,
+            FoundMessage found,
+            long now,
+            @Nullable String deduplicationId) {
         Message message = found.message();
         return of(
                 queue,
@@ -192,9 +224,9 @@ public record MessageView(
                 deduplicationId,
                 attributes(message.attributes()),
                 systemAttributes(message.attributes()),
+                attemptsIfAny(message),
                 null,
-                null,
-                null);
+                DeadLetterCause.of(message, group).orElse(null));
     }
 
     /** Returns the truncated values of the JSON fields at the given paths. Missing fields are left out. */

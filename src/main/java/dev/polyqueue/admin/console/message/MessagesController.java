@@ -28,17 +28,19 @@ class MessagesController {
     }
 
     /**
-     * Lists or searches messages without receiving them. You can also select messages by a field in a JSON body, such
-     * as {@code body.customer.id=42}, or by a message attribute, such as {@code attribute.color=red} or
-     * {@code withoutAttribute=color}. {@code withoutSource=true} selects messages that were never dead-lettered, and
-     * {@code cause=lateDelete} selects dead letters by the kind of their cause, or with {@code none} all others. Text
-     * and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery
-     * envelopes. {@code field=customer.id,total} returns the values of up to 10 fields. {@code except} leaves out
-     * messages and their replays by their IDs, separated by commas.
+     * Lists or searches messages without receiving them. {@code where} takes a condition as the commands do, such as
+     * {@code body.amount >= 1000}, and {@code where.1}, {@code where.2} and so on take more. A parameter such as
+     * {@code body.customer.id=42} or {@code attribute.color=red} compares a JSON field or an attribute to exactly that
+     * text, and {@code withoutAttribute=color} selects the messages that lack one. {@code withoutSource=true} selects
+     * messages that were never dead-lettered, and {@code cause=lateDelete,noResponse} selects dead letters by the kind
+     * of their cause, or with {@code none} all others. Text and field searches also look inside Base64, JSON nested in
+     * a string, and SNS, MNS, CloudEvents and Celery envelopes. {@code field=customer.id,total} returns the values of
+     * up to 10 fields. {@code except} leaves out messages and their replays by their IDs, separated by commas.
      *
      * <p>{@code state=archived} selects the archive instead, sorted by when the messages finished. There,
      * {@code finishedAfter} and {@code finishedBefore} limit the search to a period, which also makes it quicker, and
-     * {@code outcome} is {@code deleted}, {@code expired} or {@code removed}.
+     * {@code outcome} is {@code deleted}, {@code expired} or {@code removed}. {@code since} and {@code until} stand
+     * for that period there, and otherwise for {@code sentAfter} and {@code sentBefore}.
      *
      * <p>If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are
      * listed by priority or channel, and then by when they become visible, with the retried ones at the end. No

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.console.message;
 
+import dev.polyqueue.admin.console.catalog.QueueApi;
+import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -25,13 +27,15 @@ class SearchController {
 
     /**
      * Searches the messages in all queues without receiving them. Selects messages the same way as
-     * {@code listMessages}: by {@code search}, {@code body.<path>}, {@code attribute.<name>} and so on. Without a
+     * {@code listMessages}: by {@code where}, {@code search}, {@code body.<path>} and so on. Without a
      * {@code state}, it searches the archives too, after the queues.
      *
      * <p>Within a second, a long search returns whatever it has found so far, which can be nothing. As long as the
      * response includes {@code next}, repeat the request with that value as {@code after}.
      *
      * @param account an account, or {@code default} for the default accounts. Default: all accounts
+     * @param queue the only queue to search, with all its groups unless you add {@code group}. If its name is
+     *     ambiguous, add {@code api}, {@code account} or {@code region}
      * @param after the value of {@code next} in the previous response
      * @param limit the maximum number of entries in the response
      */
@@ -39,8 +43,11 @@ class SearchController {
     Callable<SearchResults> searchAllQueues(
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String account,
+            @RequestParam(required = false) @Nullable String queue,
+            @Parameter(hidden = true) @RequestParam(required = false) @Nullable QueueApi api,
             @RequestParam(defaultValue = "0") String after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
-        return () -> search.search(parameters, account, after, limit);
+        QueueReference only = queue == null ? null : new QueueReference(queue, api, account, parameters.get("region"));
+        return () -> search.search(parameters, account, only, after, limit);
     }
 }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     poll is waiting, and absent if none has asked since the server started
  * @param consumerGroupCount how many consumer groups the queue has. Each group has its own copy of a message, and the
  *     counts include every copy
+ * @param groupCounts each consumer group's share of the counts; only in a list of queues, and if there are several
  * @param pauses the pauses of the queue and its groups that are in force
  * @param lastHour its traffic on this server; absent if it has had none
  */
@@ -63,6 +64,7 @@ public record QueueView(
         long deletedLate,
         @Nullable Long secondsSincePoll,
         int consumerGroupCount,
+        @Nullable List<GroupCounts> groupCounts,
         List<PauseView> pauses,
         LastHour.@Nullable Minutes lastHour) {
 
@@ -92,6 +94,7 @@ public record QueueView(
                 counts.events(Event.DELETED_LATE, queue.id()),
                 counts.secondsSincePoll(queue),
                 queue.consumerGroups().size(),
+                depth == null ? null : GroupCounts.of(queue, depth, catalog),
                 catalog.pauses(queue),
                 counts.lastHour(queue.id()));
     }

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition.Queued;
 import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -16,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class ExportConverter implements AutoCloseable {
 
     private final Queue queue;
+    private final ConsumerGroup group;
     private final QueueAdminAdapter api;
 
     /** The IDs' hashes. */
     private final SpillingLongSet usedDeduplicationIds;
 
-    ExportConverter(Queue queue, QueueAdminAdapter api, SpillingLongSet usedDeduplicationIds) {
+    ExportConverter(Queue queue, ConsumerGroup group, QueueAdminAdapter api, SpillingLongSet usedDeduplicationIds) {
         this.queue = queue;
+        this.group = group;
         this.api = api;
         this.usedDeduplicationIds = usedDeduplicationIds;
     }
@@ -33,7 +36,7 @@ final class ExportConverter implements AutoCloseable {
         long remainingMillis = found.position() instanceof Queued queued ? queued.visibleAt() - now : 0;
         return new ExportedMessage(
                 api.api().name(),
-                MessageView.exported(queue, api, found, now, deduplicationId(found, id)),
+                MessageView.exported(queue, group, api, found, now, deduplicationId(found, id)),
                 found.state(queue, now) == MessageState.DELAYED ? (remainingMillis + 999) / 1000 : null);
     }
 

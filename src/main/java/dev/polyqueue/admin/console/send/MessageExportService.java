@@ -17,7 +17,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,13 +70,10 @@ class MessageExportService {
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("messages");
         criteria.remove("selection");
-        // Otherwise a producer that is faster than the download would keep it from ending
-        long sentBefore = Math.min(
-                ConsoleMessageFilter.time("sentBefore", criteria.get("sentBefore"), Long.MAX_VALUE),
-                clocks.now(queue.account()) + 1);
-        criteria.put("sentBefore", Instant.ofEpochMilli(sentBefore).toString());
-        ConsoleMessageFilter filter =
-                causes.filter(criteria, queue, consumerGroup).withOrder(SearchOrder.FIRST_SENT_FIRST, true);
+        // Without an end, a producer that is faster than the download would keep it going
+        ConsoleMessageFilter filter = causes.filter(criteria, queue, consumerGroup)
+                .sentBefore(clocks.now(queue.account()) + 1)
+                .withOrder(SearchOrder.FIRST_SENT_FIRST, true);
         MessageExport.Source source;
         if (selectionId != null) {
             BulkTask selection = selections.findToUse(queue, consumerGroup, selectionId, parameters);
@@ -88,7 +84,7 @@ class MessageExportService {
         } else {
             source = matching(queue, consumerGroup, filter.criteria());
         }
-        ExportConverter converter = new ExportConverter(queue, apis.of(queue), newIdSet());
+        ExportConverter converter = new ExportConverter(queue, consumerGroup, apis.of(queue), newIdSet());
         return new MessageExport(source, filter.exact(), converter, () -> clocks.now(queue.account()), newIdSet());
     }
 

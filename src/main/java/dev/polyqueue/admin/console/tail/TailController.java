@@ -33,7 +33,8 @@ class TailController {
      * in which a message left a queue or was published). {@code queue} is a queue or topic name. {@code search} is a
      * message ID, or text to find in the decoded body, the action or the error. You can also filter by {@code api},
      * {@code type}, {@code region}, {@code consumerGroup}, {@code messageGroup}, {@code body.<path>} and
-     * {@code attribute.<name>}. {@code field=customer.id,total} returns the values of up to 10 fields.
+     * {@code attribute.<name>}, or by a condition on either in {@code where}. {@code field=customer.id,total} returns
+     * the values of up to 10 fields.
      *
      * @param account an account, or {@code default} for the default accounts. Default: all accounts
      * @param after return only entries with a higher {@code number}

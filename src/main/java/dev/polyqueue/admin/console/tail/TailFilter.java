@@ -1,11 +1,14 @@
 package dev.polyqueue.admin.console.tail;
 
 import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.console.message.Comparison;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.TextSearch;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
+import dev.polyqueue.platform.condition.Condition;
+import dev.polyqueue.platform.condition.Operator;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -70,6 +73,9 @@ record TailFilter(
     }
 
     private TailFilter and(String name, String value) {
+        if (Condition.isParameter(name)) {
+            return meeting(Condition.parse(value));
+        }
         if (name.startsWith(FIELD)) {
             String path = name.substring(FIELD.length());
             return onlyEvents(event -> MessageBodies.fields(body(event), path).contains(value))
@@ -94,9 +100,23 @@ record TailFilter(
             case "messageGroup" -> onlyEvents(event -> value.equals(event.messageGroup()));
             default ->
                 throw new InvalidRequestException("Unknown parameter " + name
-                        + ". You can filter entries by show, search, queue, api, type, region,"
+                        + ". You can filter entries by where, show, search, queue, api, type, region,"
                         + " consumerGroup, messageGroup, body.<field> and attribute.<name>");
         };
+    }
+
+    private TailFilter meeting(Condition condition) {
+        if (!condition.isOnContent()) {
+            throw condition.refusal("In the tail, its name must be body.<field> or attribute.<name>");
+        }
+        Comparison comparison = new Comparison(condition);
+        if (!comparison.isOnBody()) {
+            return onlyEvents(event -> comparison.testText(attributes(event).get(comparison.attribute())));
+        }
+        TailFilter matching = onlyEvents(event -> comparison.testBody(body(event)));
+        return condition.operator() == Operator.EQUAL
+                ? matching.searching(TextSearch.exactly(condition.value()))
+                : matching;
     }
 
     private TailFilter showing(String kind) {

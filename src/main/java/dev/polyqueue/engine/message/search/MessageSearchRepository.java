@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.Attempts;
@@ -312,7 +313,7 @@ class MessageSearchRepository {
      *
      * <p>A body also matches if it may contain the text in encoded form, which the caller then checks. That is assumed
      * if it contains a backslash, begins like Base64, XML or a JSON string, or has a field of the envelopes of SNS,
-     * MNS, CloudEvents or Celery.
+     * MNS, CloudEvents or Celery. <code>${hasNumber(column)}</code> finds a number's other {@link NumberSpellings}.
      *
      * @param hasState the condition on a row's state
      * @param moreColumns further columns to return, each after a comma
@@ -336,8 +337,8 @@ class MessageSearchRepository {
                       AND ${bytesOf(step)} <= :maxMessageBytes
                       AND (:source = '' OR source = :source)
                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0
-                        OR position(:binaryAttribute::bytea IN attributes) > 0)
-                      AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                        OR position(:binaryAttribute::bytea IN attributes) > 0 OR ${hasNumber(attributes)})
+                      AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0 OR ${hasNumber(body)})
                         AND (id = ANY (:ids::int8[])
                           OR cardinality(:ids::int8[]) > 0 AND ${apparentOrigin(attributes)} = ANY (:ids::int8[]::text[])
                           OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
@@ -363,6 +364,8 @@ class MessageSearchRepository {
                         hasState,
                         "moreColumns",
                         moreColumns,
+                        "hasNumber",
+                        "%s LIKE ANY (:%sDigits::bytea[]) AND encode(%s, 'escape') ~ :%sNumber",
                         "nullByte",
                         "decode('00', 'hex')",
                         "backslash",
@@ -495,6 +498,8 @@ class MessageSearchRepository {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         CaselessText text = CaselessText.of(criteria.text());
+        NumberSpellings inBody = NumberSpellings.of(criteria.inBody());
+        NumberSpellings inAttributes = NumberSpellings.of(criteria.inAttributes());
         return select.param("queueId", search.queue.id())
                 .param("consumerGroupId", search.consumerGroupId)
                 .param("now", search.now)
@@ -508,6 +513,10 @@ class MessageSearchRepository {
                 .param("source", criteria.source())
                 .param("attribute", utf8(criteria.inAttributes()))
                 .param("binaryAttribute", decodedIfBase64(criteria.inAttributes()))
+                .param("attributesDigits", bytes(inAttributes.digits(), MessageSearchRepository::utf8))
+                .param("attributesNumber", inAttributes.pattern())
+                .param("bodyDigits", bytes(inBody.digits(), MessageSearchRepository::utf8))
+                .param("bodyNumber", inBody.pattern())
                 .param("exact", utf8(text.exact()))
                 .param("moreText", utf8(criteria.inBody()))
                 .param("pattern", text.pattern())

@@ -10,8 +10,8 @@ import java.util.List;
  * @param order the order for standard queues. FIFO queues are always read in the order of their message groups
  * @param text a part of the body, in upper or lower case
  * @param ids message IDs, of which at most one exists. If one does, only that message is returned, whatever its body
- * @param inBody another part of the body
- * @param inAttributes a part of the name or value of an attribute, or a binary value in Base64
+ * @param inBody another part of the body. A number is found in any spelling
+ * @param inAttributes a part of the name or value of an attribute, likewise, or a binary value in Base64
  * @param messageGroup the message group of a FIFO queue
  * @param source the queue that the messages were dead-lettered from
  * @param sentFrom epoch milliseconds, inclusive
@@ -39,6 +39,24 @@ public record SearchCriteria(
                 && message.sentAt() >= sentFrom
                 && message.sentAt() < sentUntil
                 && (source.isEmpty() || source.equals(message.deadLetterSource()));
+    }
+
+    /** The same conditions, for the messages among them that were sent before a time. */
+    public SearchCriteria sentBefore(long end) {
+        long until = Math.min(sentUntil, end);
+        return new SearchCriteria(
+                state,
+                order,
+                text,
+                ids,
+                inBody,
+                inAttributes,
+                messageGroup,
+                source,
+                sentFrom,
+                until,
+                archive,
+                bodyBytes);
     }
 
     /** The same conditions for messages in another state, or read in another way. */

@@ -66,7 +66,7 @@ class MessageExportTest {
         try (MessageExport export = new MessageExport(
                 () -> new MessageExport.Step(messages, true),
                 _ -> true,
-                new ExportConverter(queue, api, new SpillingLongSet(MAX_ON_HEAP, temporary)),
+                new ExportConverter(queue, mock(), api, new SpillingLongSet(MAX_ON_HEAP, temporary)),
                 () -> 1,
                 new SpillingLongSet(MAX_ON_HEAP, temporary))) {
             byte[] chunk;
