@@ -69,8 +69,7 @@ class TimeArgumentTest {
         filters.since = new TimeArgument.Converter().convert(since);
         filters.until = new TimeArgument.Converter().convert(until);
 
-        assertThat(filters.resolve(() -> NOW, Map.of()).parameters())
-                .containsEntry("sentBefore", "2027-01-08T23:15:00Z");
+        assertThat(filters.resolve(() -> NOW, Map.of()).parameters()).containsEntry("until", "2027-01-08T23:15:00Z");
     }
 
     @ParameterizedTest
