@@ -6,6 +6,7 @@ import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -64,7 +65,12 @@ public class AccountClockService {
 
     /** Deletes all saved clocks. A server without the test tools does this, because it offers no way to reset them. */
     public void forgetAll() {
-        repository.all().forEach(saved -> forget(saved.account(), 0));
+        // All clocks are locked before any message, as in a batch of writes
+        List<SavedClock> removed = repository.all().stream()
+                .flatMap(saved -> remove(saved.account()).stream())
+                .toList();
+        long now = clocks.service().now();
+        removed.forEach(saved -> moveBack(saved.account(), now, saved.time(now) - now));
     }
 
     /**
@@ -75,10 +81,16 @@ public class AccountClockService {
      */
     public void forget(String account, long leadMillis) {
         long now = clocks.service().now();
+        long saved = remove(account).map(clock -> clock.time(now) - now).orElse(0L);
+        moveBack(account, now, leadMillis > 0 ? leadMillis : saved);
+    }
+
+    private Optional<SavedClock> remove(String account) {
         tracker.untrack(account);
-        long saved =
-                repository.remove(account).map(clock -> clock.time(now) - now).orElse(0L);
-        long lead = leadMillis > 0 ? leadMillis : saved;
+        return repository.remove(account);
+    }
+
+    private void moveBack(String account, long now, long lead) {
         if (lead > 0) {
             pendingWork.forEach(work -> work.finish(account));
             pauses.moveBack(account, now, lead); // locks the queues before their messages, as a send does

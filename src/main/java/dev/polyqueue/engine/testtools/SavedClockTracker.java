@@ -87,7 +87,7 @@ class SavedClockTracker implements ClockGuard {
                 : repository.hold(accounts);
     }
 
-    /** For the requests that expire nothing, such as sends. */
+    /** For the work that holds no clock, such as counts. */
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     void follow() {
         if (!known.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.polyqueue.engine.time;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.function.Predicate;
 
-/** Keeps a server from expiring anything by a moved clock that another server has reset. */
+/** Keeps a server from expiring or hiding anything by a moved clock that another server has reset. */
 public interface ClockGuard {
 
     /**

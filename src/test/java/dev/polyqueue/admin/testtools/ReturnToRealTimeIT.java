@@ -177,6 +177,36 @@ class ReturnToRealTimeIT {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Slow
+    @UsesServerPair
+    void noServerHidesMessagesByAClockThatAnotherHasReset(boolean reset) {
+        TestAccount stale = TestAccount.on(ServerPair.first());
+        String queue = stale.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "3600"));
+        Runnable meanwhile = () -> {
+            if (reset) {
+                TestAccount.on(ServerPair.second(), stale.number).request("DELETE", "clock", "");
+            }
+        };
+        ServerPair.first().withoutJobs(() -> {
+            stale.post("clock/advance", TOMORROW);
+            meanwhile.run();
+            stale.send(queue, "sent");
+            List<Message> received = stale.receive(queue);
+            assertThat(received).extracting(Message::body).containsExactly("sent");
+
+            stale.post("clock/advance", "{\"by\":\"10m\"}");
+            meanwhile.run();
+            stale.sqs.changeMessageVisibility(change -> change.queueUrl(queue)
+                    .receiptHandle(received.getFirst().receiptHandle())
+                    .visibilityTimeout(0));
+            assertThat(stale.receive(queue)).extracting(Message::body).containsExactly("sent");
+        });
+        assertThat(stale.get("clock").at("/offset").stringValue()).startsWith(reset ? "PT0S" : "PT24H");
+        stale.request("DELETE", "clock", "");
+    }
+
     /** Needs a whole server, because it halts all writes. */
     @Test
     @Slow

@@ -143,6 +143,10 @@ class MessageBatchService {
         if (!sends.isEmpty()) {
             disk.require(sends.stream().mapToLong(SendJob::bytes).sum());
         }
+        // A time from a clock that another server has reset would hide the message
+        clockGuard.hold(account -> Stream.concat(
+                        queues(sends).stream(), settles.stream().map(SettleJob::queue))
+                .anyMatch(queue -> queue.account().equals(account)));
         List<SendJob> accepted = writeJointly(sends);
         Collection<Queue> queues = queues(accepted);
         List<RoutedMessage> messages = messages(accepted);
