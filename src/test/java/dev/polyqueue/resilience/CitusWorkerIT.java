@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.aliyun.mns.common.ServiceException;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.message.store.StatementWriter;
+import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HaltedNode;
@@ -18,10 +20,12 @@ import dev.polyqueue.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -146,6 +150,26 @@ class CitusWorkerIT {
             await().ignoreException(SqsException.class)
                     .until(() -> spared.receive().isEmpty() && deadLetters.size() == 1);
             awaitBatchesOn(first, direct, lost);
+        }
+    }
+
+    @Test
+    void aServerKnowsWhereItsProbesGoOnceItIsReady() {
+        try (Node direct =
+                Node.start(database, "polyqueue.database.nodes=" + CitusCluster.addresses(List.of(first, second)))) {
+            NodeAffinity affinity = direct.server().bean(NodeAffinity.class);
+            List<String> nodes = List.of(first.address(), second.address());
+            nodes.forEach(address -> affinity.markUp(nodes.indexOf(address), address));
+            List<Integer> chosen = LongStream.range(NodeAffinity.MIN_PROBE_ID, 0)
+                    .mapToObj(affinity::nodeOf)
+                    .toList();
+
+            Map<Long, String> placements =
+                    direct.server().bean(CitusRepository.class).workersById();
+            assertThat(LongStream.range(NodeAffinity.MIN_PROBE_ID, 0).filter(id -> nodes.contains(placements.get(id))))
+                    .isNotEmpty()
+                    .allMatch(id -> nodes.get(chosen.get((int) (id - NodeAffinity.MIN_PROBE_ID)))
+                            .equals(placements.get(id)));
         }
     }
 

@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -58,6 +60,14 @@ class CitusWorkerMonitor {
         this.pools = pools;
         this.start = start;
         this.affinity = affinity;
+    }
+
+    /** Until the placements are known, the readiness probe of every node can wait for the same failed worker. */
+    @EventListener(ApplicationStartedEvent.class)
+    void learnPlacements() {
+        if (distribution.citus() && affinity.nodes() > 1) {
+            affinity.update(transactions.call(citus::workersById), List.of());
+        }
     }
 
     @Scheduled(fixedDelay = 2_000, initialDelay = 2_000)
