@@ -132,7 +132,8 @@ public final class TestServer implements AutoCloseable {
 
     /** The port that the server listens on. */
     public int port() {
-        return webServer().getPort();
+        // A web server that is stopping reports its default port, where another program may listen
+        return Objects.requireNonNull(context().getEnvironment().getProperty("local.server.port", Integer.class));
     }
 
     public WebServer webServer() {
