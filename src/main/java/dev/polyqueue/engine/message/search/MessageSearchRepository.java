@@ -313,7 +313,7 @@ class MessageSearchRepository {
      *
      * <p>A body also matches if it may contain the text in encoded form, which the caller then checks. That is assumed
      * if it contains a backslash, begins like Base64, XML or a JSON string, or has a field of the envelopes of SNS,
-     * MNS, CloudEvents or Celery. <code>${hasNumber(column)}</code> finds a number's other {@link NumberSpellings}.
+     * MNS, CloudEvents or Celery. <code>${contains(column)}</code> also finds a number's other {@link NumberSpellings}.
      *
      * @param hasState the condition on a row's state
      * @param moreColumns further columns to return, each after a comma
@@ -336,9 +336,9 @@ class MessageSearchRepository {
                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
                       AND ${bytesOf(step)} <= :maxMessageBytes
                       AND (:source = '' OR source = :source)
-                      AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0
-                        OR position(:binaryAttribute::bytea IN attributes) > 0 OR ${hasNumber(attributes)})
-                      AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0 OR ${hasNumber(body)})
+                      AND (:attributesText::bytea = '' OR ${contains(attributes)}
+                        OR position(:binaryAttribute::bytea IN attributes) > 0)
+                      AND ((:bodyText::bytea = '' OR ${contains(body)})
                         AND (id = ANY (:ids::int8[])
                           OR cardinality(:ids::int8[]) > 0 AND ${apparentOrigin(attributes)} = ANY (:ids::int8[]::text[])
                           OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
@@ -364,8 +364,10 @@ class MessageSearchRepository {
                         hasState,
                         "moreColumns",
                         moreColumns,
-                        "hasNumber",
-                        "%s LIKE ANY (:%sDigits::bytea[]) AND encode(%s, 'escape') ~ :%sNumber",
+                        "contains",
+                        """
+                        %s LIKE ANY (:%sDigits::bytea[])
+                          AND (position(:%sText::bytea IN %s) > 0 OR :%sNumber <> '' AND encode(%s, 'escape') ~ :%sNumber)""",
                         "nullByte",
                         "decode('00', 'hex')",
                         "backslash",
@@ -511,14 +513,14 @@ class MessageSearchRepository {
                 .param("sentUntil", criteria.sentUntil())
                 .param("ids", longs(criteria.ids(), Long::longValue))
                 .param("source", criteria.source())
-                .param("attribute", utf8(criteria.inAttributes()))
+                .param("attributesText", utf8(criteria.inAttributes()))
                 .param("binaryAttribute", decodedIfBase64(criteria.inAttributes()))
                 .param("attributesDigits", bytes(inAttributes.digits(), MessageSearchRepository::utf8))
                 .param("attributesNumber", inAttributes.pattern())
                 .param("bodyDigits", bytes(inBody.digits(), MessageSearchRepository::utf8))
                 .param("bodyNumber", inBody.pattern())
                 .param("exact", utf8(text.exact()))
-                .param("moreText", utf8(criteria.inBody()))
+                .param("bodyText", utf8(criteria.inBody()))
                 .param("pattern", text.pattern())
                 .param("text", utf8(criteria.text()))
                 .param("maxBytes", MAX_BYTES)
