@@ -79,8 +79,8 @@ class ConditionsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS_FIFO", "OCI", "OCI_FIFO", "MNS_FIFO"})
-    void aChannelCountsAsAMessageGroup(Kind kind) {
+    @EnumSource(names = {"SQS_FIFO", "OCI_FIFO", "MNS_FIFO"})
+    void aFifoChannelCountsAsAMessageGroup(Kind kind) {
         try (ArchivingQueue queue = new ArchivingQueue(kind)) {
             queue.sendTo("Ada", "first");
             queue.sendTo("Bob", "second");
@@ -88,6 +88,46 @@ class ConditionsIT {
             assertThat(found(queue.client, "messageGroup = Ada")).containsExactly("first");
             assertThat(found(queue.client, "messageGroup != Ada")).containsExactly("second");
         }
+    }
+
+    @Test
+    void aStandardQueuesChannelIsNoMessageGroup() {
+        try (ArchivingQueue queue = new ArchivingQueue(Kind.OCI)) {
+            queue.sendTo("Ada", "first");
+
+            assertThat(found(queue.client, "messageGroup = Ada")).isEmpty();
+            assertThat(found(queue.client, "messageGroup != Bob")).isEmpty();
+            assertThat(queue.client.listed("body", "/orders/messages?messageGroup=Ada"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void anEmptyConditionIsRefusedInsteadOfSelectingEverything() {
+        client.send(client.createQueue("orders"), "{\"note\": \"\"}", "kept");
+        String names =
+                "search bodyContains cause source messageGroup state outcome except withoutAttribute withoutSource"
+                        + " since until sentAfter sentBefore finishedAfter finishedBefore where";
+
+        for (String condition : (names.replace(" ", "= ") + "= search=%20").split(" ")) {
+            assertThat(List.of(
+                            client.change("POST", "/orders/tasks?" + condition, "{'action': 'delete'}"),
+                            client.change("POST", "/orders/selections?" + condition, ""),
+                            client.change("GET", "/orders/export?" + condition, "")))
+                    .as(condition)
+                    .allSatisfy(answer -> assertThat(answer.body())
+                            .contains("\"status\":400")
+                            .containsAnyOf("must not be empty", "Cannot understand"));
+        }
+        assertThat(run(client, "delete orders -y", "search=").expect(2)).contains("It has no value");
+        assertThat(client.listed("body", "/orders/messages?search=")).hasSize(2);
+
+        assertThat(client.change("GET", "/orders/export?body.note=", "").body())
+                .hasLineCount(1)
+                .contains("note");
+        assertThat(client.change("GET", "/orders/export?bodyContains=%20", "").body())
+                .hasLineCount(1)
+                .contains("note");
     }
 
     @Test

@@ -70,8 +70,7 @@ public final class Comparison {
             return testBody(message.body());
         }
         if (!condition.isOnContent()) {
-            return testText(
-                    name.equals("source") ? message.deadLetterSource() : ConsoleMessageFilter.groupOrChannel(message));
+            return testText(name.equals("source") ? message.deadLetterSource() : MessageView.messageGroup(message));
         }
         Attribute attribute = message.attributes().find(name);
         return attribute != null

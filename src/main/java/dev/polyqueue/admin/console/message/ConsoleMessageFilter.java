@@ -150,7 +150,7 @@ public record ConsoleMessageFilter(
         }
         String messageGroup = parameters.getOrDefault("messageGroup", "");
         if (!messageGroup.isEmpty()) { // the database filters by message group only in FIFO queues
-            exact = exact.and(message -> messageGroup.equals(groupOrChannel(message)));
+            exact = exact.and(message -> messageGroup.equals(MessageView.messageGroup(message)));
         }
         String search = parameters.getOrDefault("search", "").strip();
         List<Long> ids = search.isEmpty() ? List.of() : api.idsOf(search);
@@ -223,12 +223,6 @@ public record ConsoleMessageFilter(
 
     ConsoleMessageFilter and(Predicate<Message> condition) {
         return new ConsoleMessageFilter(criteria, exact.and(condition), needsBody, searched, fields);
-    }
-
-    static @Nullable String groupOrChannel(Message message) {
-        return message.channel() == null
-                ? MessageView.messageGroup(message)
-                : message.channel().name();
     }
 
     /** The text of an attribute; null if there is none. */

@@ -9,12 +9,17 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;
 
 /** Selects messages by why they are dead letters. */
 @Component
 @ConditionalOnConsole
 public final class DeadLetterCauseFinder {
+
+    /** These are no conditions, or compare a field or attribute to the empty text. */
+    private static final Pattern MAY_BE_EMPTY =
+            Pattern.compile("api|account|region|order|field|(body|attribute)\\..*", Pattern.DOTALL);
 
     private final ApiRegistry apis;
     private final MessageSearchService search;
@@ -27,12 +32,22 @@ public final class DeadLetterCauseFinder {
     }
 
     /**
-     * Like {@link ConsoleMessageFilter#of}, but also applies the conditions on the cause.
+     * Like {@link ConsoleMessageFilter#of}, but for an action or export, and with the conditions on the cause.
      *
-     * @throws InvalidRequestException if a parameter is unknown or invalid
+     * @throws InvalidRequestException if a parameter is unknown or invalid, or a condition is empty
      */
     public ConsoleMessageFilter filter(Map<String, String> parameters, Queue queue, ConsumerGroup group) {
-        return filter(SearchParameters.of(parameters), queue, group, false);
+        ConsoleMessageFilter filter = filter(SearchParameters.of(parameters), queue, group, false);
+        parameters.forEach(DeadLetterCauseFinder::refuseIfEmpty);
+        return filter;
+    }
+
+    /** A list ignores an empty condition. Here an unset shell variable would then select everything. */
+    private static void refuseIfEmpty(String name, String value) {
+        boolean isEmpty = name.equals("search") ? value.isBlank() : value.isEmpty();
+        if (isEmpty && !MAY_BE_EMPTY.matcher(name).matches()) {
+            throw new InvalidRequestException(name + " must not be empty. Give it a value, or leave it out");
+        }
     }
 
     /** @param inArchive whether to search the archive even if the parameters name no state */

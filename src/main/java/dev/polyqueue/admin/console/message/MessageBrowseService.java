@@ -67,7 +67,8 @@ class MessageBrowseService {
         SearchCursor start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
-        ConsoleMessageFilter filter = causes.filter(ConsoleMessageFilter.withoutPaging(parameters), queue, chosen);
+        SearchParameters given = SearchParameters.of(ConsoleMessageFilter.withoutPaging(parameters));
+        ConsoleMessageFilter filter = causes.filter(given, queue, chosen, false);
         return page(queue, chosen, filter, start, limit);
     }
 
