@@ -101,11 +101,13 @@ final class ConsolePages implements AutoCloseable {
     }
 
     List<String> buttons() {
-        return browser.driver().findElements(By.cssSelector("main button")).stream()
-                .filter(WebElement::isDisplayed)
-                .map(WebElement::getText)
-                .filter(text -> !text.isEmpty())
-                .toList();
+        // Starts again if the page replaces a button meanwhile
+        return browser.await()
+                .until(driver -> driver.findElements(By.cssSelector("main button")).stream()
+                        .filter(WebElement::isDisplayed)
+                        .map(WebElement::getText)
+                        .filter(text -> !text.isEmpty())
+                        .toList());
     }
 
     /** Replaces the content of the field with a label. In a menu, waits for the option, which may still be loading. */
