@@ -33,6 +33,9 @@ public final class PackedAttempts {
     /** How many of the bytes of {@link #change} hold the timeout. They come first. */
     public static final int TIMEOUT_BYTES = Long.BYTES;
 
+    /** Where an entry's end is, counted from 1. */
+    public static final int END_POSITION = CHANGE_POSITION + 2 * Long.BYTES;
+
     private static final int MAX_CONSUMER_BYTES = 128;
     private static final int MAX_ERROR_BYTES = 256;
 

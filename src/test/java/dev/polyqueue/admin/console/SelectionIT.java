@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.console.ArchivingQueue.Held;
@@ -245,6 +246,36 @@ class SelectionIT {
         queue.send("next");
         assertThat(apply("delete", batch, true)).containsExactly(3, 0);
         assertThat(queue.receive()).extracting(Held::body).containsExactly("next");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noHeartbeatUndoesAReleaseButTheNextConsumersHeartbeatsCount(Kind kind) {
+        open(kind, "stuck");
+        Held stuck = queue.receive().getFirst();
+        stuck.hide().accept(700);
+
+        assertThat(apply("release", listed("key", ""), false)).containsExactly(1, 0);
+
+        assertThatThrownBy(() -> stuck.hide().accept(700))
+                .hasMessageMatching("(?s).*(not available|has expired|NotAuthorizedOrNotFound|MessageNotExist).*");
+        queue.receive().getFirst().hide().accept(1_000);
+        queue.advance("900s");
+        assertThat(listed("state", "")).containsExactly("inFlight");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "OCI", "OCI_FIFO"})
+    void aReceiptThatOutlivesItsTimeoutUndoesItsOwnReleaseAndDeletesAfterAnOperators(Kind kind) {
+        open(kind, "slow");
+        Held slow = queue.receive().getFirst();
+        slow.hide().accept(0);
+        slow.hide().accept(700);
+
+        assertThat(run("release", "state=inFlight")).containsExactly(1, 0);
+        slow.delete().run();
+
+        assertThat(listed("body", "")).isEmpty();
     }
 
     @Test

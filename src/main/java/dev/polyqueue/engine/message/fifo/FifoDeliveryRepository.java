@@ -175,7 +175,7 @@ public class FifoDeliveryRepository {
                         hidden_until, takes_back, attempt, attempt_change)
             WHERE ${fifoMessageIsAt(key)}
               AND message.receive_count = key.receives AND message.visible_at > key.hidden_after
-              AND key.visible_at IN (${anyTime}, message.visible_at)
+              AND key.visible_at IN (${anyTime}, message.visible_at) AND ${mayChangeVisibility(key)}
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
                       key.receives AS receive_count, key.visible_at, message.id
             """, Map.of("anyTime", ANY_TIME));

@@ -109,6 +109,7 @@ public class DeliveryRepository {
                  AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until, takes_back,
                         attempt, attempt_change)
             WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
+              AND ${mayChangeVisibility(key)}
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.message.DeliveryAttempt.End;
 import dev.polyqueue.engine.message.PackedAttempts;
 import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.sql.SqlFragments;
@@ -160,6 +161,14 @@ public final class MessageSql {
     private static final String HAS_CURRENT_ATTEMPT =
             "substring(attempts FROM " + PackedAttempts.NUMBER_POSITION + " FOR 4) = int4send(receive_count)";
 
+    /**
+     * <code>${mayChangeVisibility(key)}</code>: an operator has not released the message since its latest receive, or
+     * else the next heartbeat would undo that. A take-back is the server's own, and only makes the message visible.
+     */
+    private static final String MAY_CHANGE_VISIBILITY = """
+            (%s.takes_back OR (${hasCurrentAttempt}
+              AND substring(attempts FROM ${endPosition} FOR 1) = decode('${releasedInConsole}', 'hex')) IS NOT TRUE)""";
+
     /** <code>${changedAttempts(bytes)}</code>: the attempts after a {@linkplain PackedAttempts#change change}. */
     private static final String CHANGED_ATTEMPTS = "overlay(attempts PLACING %s FROM ${changePosition})";
 
@@ -205,6 +214,9 @@ public final class MessageSql {
                                     .collect(joining(", "))),
                     entry("ifDeadLetterQueue", IF_DEAD_LETTER_QUEUE),
                     entry("hasCurrentAttempt", HAS_CURRENT_ATTEMPT),
+                    entry("mayChangeVisibility", MAY_CHANGE_VISIBILITY),
+                    entry("endPosition", PackedAttempts.END_POSITION),
+                    entry("releasedInConsole", "%02x".formatted(End.RELEASED_IN_CONSOLE.ordinal())),
                     entry("changePosition", PackedAttempts.CHANGE_POSITION),
                     entry("timeoutBytes", PackedAttempts.TIMEOUT_BYTES),
                     entry("changedAttempts", CHANGED_ATTEMPTS),
