@@ -1,5 +1,5 @@
 import { NO_ANSWER, pause } from './query.js';
-import { logIn, sessionHeaders } from './session.js';
+import { idleHeader, logIn, sessionHeaders } from './session.js';
 
 /** The base URL of `openapi/console.yaml`. Built from the origin, because `fetch` refuses URLs with a password. */
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
@@ -123,8 +123,10 @@ export async function request(method, path, parameters = {}, body = undefined) {
     typeof body === 'string'
       ? { headers: { 'Content-Type': 'application/x-ndjson' }, body }
       : body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  const options = { method, ...content, headers: { ...content?.headers, ...sessionHeaders() } };
-  return (method === 'GET' ? exchange : sendOnce)(url(path, parameters), options);
+  const isRead = method === 'GET'; // a write counts as activity, so that a long import can finish
+  const headers = { ...content?.headers, ...sessionHeaders(), ...(isRead && idleHeader()) };
+  const options = { method, ...content, headers };
+  return (isRead ? exchange : sendOnce)(url(path, parameters), options);
 }
 
 /**

@@ -7,6 +7,14 @@ export function sessionHeaders() {
   return { 'X-Requested-With': 'XMLHttpRequest', ...(token && { 'X-XSRF-TOKEN': token }) };
 }
 
+let touchedAt = Date.now();
+for (const type of ['pointerdown', 'keydown', 'wheel']) {
+  addEventListener(type, () => (touchedAt = Date.now()), { capture: true, passive: true });
+}
+
+/** Tells the server how long the user has been away, so that polling does not keep the session alive. */
+export const idleHeader = () => ({ 'Polyqueue-Idle': String(Date.now() - touchedAt) });
+
 const RETURN_TO = 'polyqueue-return-to';
 
 /** Set during a logout, so that a refused refresh does not send the next user to this user's screen. */

@@ -25,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.catalina.Context;
+import org.apache.catalina.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.tomcat.TomcatWebServer;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Logins with passwords and with OpenID Connect, over HTTP and in a browser. */
@@ -459,7 +462,7 @@ class LoginIT {
     }
 
     @Test
-    void inABrowserAnOperatorChangesWhatAViewerOnlySees() {
+    void inABrowserAnOperatorChangesWhatAViewerOnlySeesUntilThePageIsLeftAlone() throws IOException {
         try (LoginPages pages = new LoginPages(server.url())) {
             pages.open("/console/#/server");
             pages.logIn(TestUsers.OPERATOR, "wrong");
@@ -492,10 +495,28 @@ class LoginIT {
                             .executeScript("return document.documentElement.scrollWidth <= innerWidth"))
                     .isEqualTo(true);
 
-            pages.browser.driver().manage().deleteCookieNamed(SESSION);
-            pages.see(By.name("password")); // as soon as the console asks for news
+            String idleAfterKey = """
+                    return import('/console/session.js').then(({ idleHeader }) => {
+                      const idle = () => Number(idleHeader()['Polyqueue-Idle']);
+                      const before = idle();
+                      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Shift' }));
+                      return idle() < before;
+                    })""";
+            assertThat(pages.browser.driver().executeScript(idleAfterKey))
+                    .as("a key counts as activity")
+                    .isEqualTo(true);
+            sessionOf(pages).setMaxInactiveInterval(8); // the page polls more often
+            pages.see(By.name("password"));
             assertThat(pages.browser.complaints()).allMatch(complaint -> complaint.contains("status of 401"));
         }
+    }
+
+    private static Session sessionOf(LoginPages pages) throws IOException {
+        Context context = (Context)
+                ((TomcatWebServer) server.webServer()).getTomcat().getHost().findChildren()[0];
+        return context.getManager()
+                .findSession(
+                        pages.browser.driver().manage().getCookieNamed(SESSION).getValue());
     }
 
     @Test
