@@ -51,12 +51,10 @@ public interface ApiSection {
     default void removeDropped(EngineServices engine, Reconciler reconciler) {}
 
     /**
-     * Finds the {@linkplain Declared#title title} of one of this API's subscriptions or triggers, or empty if it does
-     * not exist. The function may remember what it has read.
+     * Finds the {@linkplain Declared#title title} of one of this API's objects other than a consumer group, or empty if
+     * it does not exist. The function may remember what it has read.
      */
-    default Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
-        return _ -> Optional.empty();
-    }
+    Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine);
 
     /** The declarations for one API in all queue files. */
     interface Declarations {

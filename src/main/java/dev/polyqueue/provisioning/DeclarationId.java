@@ -1,6 +1,9 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Identifies a declared object in all files and accounts. IDs are stored, so their format must not change.
@@ -52,6 +55,18 @@ public record DeclarationId(String text) {
     DeclarationId function() {
         List<String> names = names();
         return of(FUNCTION, names.get(0), names.get(1), names.getLast());
+    }
+
+    /** The name that {@link #child} was given; empty unless this is a child of the parent. */
+    public Optional<String> nameIn(DeclarationId parent) {
+        String prefix = parent.child("").text;
+        return text.startsWith(prefix) ? Optional.of(text.substring(prefix.length())) : Optional.empty();
+    }
+
+    /** The key of a queue whose names are its account, its region and its own. */
+    public QueueKey queue(Provider provider) {
+        List<String> names = names();
+        return new QueueKey(provider, names.get(0), names.get(1), names.get(2));
     }
 
     /** The names that follow the kind. A child's own name is the last. */

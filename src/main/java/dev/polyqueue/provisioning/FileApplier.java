@@ -158,7 +158,7 @@ final class FileApplier {
         return done;
     }
 
-    private static void logStep(Step step) {
+    static void logStep(Step step) {
         log.atLevel(step.changesServer() ? Level.INFO : Level.WARN).log("{}", step.sentence());
     }
 
@@ -201,6 +201,7 @@ final class FileApplier {
         if (problems.count() > 0) {
             return Plan.refused(problems);
         }
+        reconciler.abandoned().forEach(id -> titleOf(id).ifPresent(title -> reconciler.reportAbandoned(title, "")));
         leftUndone().forEach(report);
         List<String> warnings = Stream.concat(
                         contents.templates().stream().flatMap(template -> template.warnings().stream()),

@@ -7,6 +7,7 @@ import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Edits.Basis;
 import dev.polyqueue.provisioning.FileRecord.Content;
 import dev.polyqueue.provisioning.RecordFinder.Match;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -349,6 +350,22 @@ public final class FileChanges {
                 .filter(id -> id.isOf(kind) && id.isRemovable() && !isDeclared(id))
                 .distinct()
                 .toList();
+    }
+
+    /** The queues, topics, consumer groups and functions that the files have dropped, and that no other file has. */
+    public List<DeclarationId> abandoned() {
+        return settled()
+                .flatMap(match ->
+                        match.previous().ids().filter(id -> !match.previous().isLeft(id)))
+                .filter(id ->
+                        !id.isRemovable() && !isDeclared(id) && otherFileOf(id).isEmpty())
+                .distinct()
+                .sorted(Comparator.comparing(DeclarationId::text))
+                .toList();
+    }
+
+    boolean isAtStart() {
+        return occasion.isStart();
     }
 
     /** Another file that declares an object. */

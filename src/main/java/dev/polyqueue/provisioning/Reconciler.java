@@ -4,7 +4,9 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Step.Action;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +35,14 @@ public final class Reconciler {
     /** The objects that may be changed, namely those that this instance has created; null for all objects. */
     private @Nullable Set<DeclarationId> changeable;
 
+    private final Set<DeclarationId> abandoned;
     private int unchanged;
 
     Reconciler(FileChanges changes, boolean isPlan, Consumer<Step> listener) {
         this.changes = changes;
         this.isPlan = isPlan;
         this.listener = listener;
+        this.abandoned = new LinkedHashSet<>(changes.abandoned());
     }
 
     /** Returns a reconciler that does not change objects that already existed. */
@@ -273,6 +277,33 @@ public final class Reconciler {
     private void reportKept(String what, String otherFile) {
         listener.accept(Step.leave(
                 what, "Kept " + what + ", because " + otherFile + " declared it when a server last applied that file"));
+    }
+
+    /** The objects that the files have dropped, and that {@linkplain #keep no other declaration has taken over}. */
+    public Set<DeclarationId> abandoned() {
+        return Collections.unmodifiableSet(abandoned);
+    }
+
+    /** Says that a declaration has found the object that had this ID, as after somebody renamed it by hand. */
+    public void keep(DeclarationId id) {
+        abandoned.remove(id);
+    }
+
+    /**
+     * Reports that an object stays although the files have dropped it. The files' records then forget it, so a start
+     * only logs this, instead of counting it as undone.
+     *
+     * @param consequence continues "stays"
+     */
+    public void reportAbandoned(String title, String consequence) {
+        Step step = Step.leave(
+                title,
+                title + " is no longer declared, but stays" + consequence + ". If nothing needs it, delete it by hand");
+        if (!changes.isAtStart()) {
+            listener.accept(step);
+        } else if (!isPlan) {
+            FileApplier.logStep(step);
+        }
     }
 
     /** @param loss null if it loses no messages */

@@ -180,6 +180,9 @@ public record SubscriptionReconciler(
         Map<TopicKey, Map<String, Subscription>> known = new HashMap<>();
         return id -> Optional.of(id).filter(_ -> id.isOf(topicKind)).flatMap(_ -> {
             TopicKey key = key(id);
+            if (!id.isSubscription()) {
+                return topics.find(key).map(_ -> provider.topicApi() + " topic " + key.name());
+            }
             Map<String, Subscription> present = known.computeIfAbsent(
                     key, _ -> topics.find(key).map(this::byName).orElse(Map.of()));
             return Optional.ofNullable(present.get(id.names().get(3))).map(found -> titleOf.apply(key, found));

@@ -106,6 +106,75 @@ class PlanAndApplyIT extends RestartFixture {
     }
 
     @Test
+    void whatAFileRenamesIsSaidToStayUnlessItIsGoneOrAnotherFileHasIt() {
+        String file = NAMED + """
+                sqs: {queues: [{name: q%1$d}, {name: gone%1$d}, {name: shared%1$d}]}
+                sns: {topics: [{name: t%1$d}]}
+                lambda: {functions: [{name: f%1$d, endpoint: "http://localhost:9"}]}
+                mns: {queues: [{name: q%1$d}], topics: [{name: t%1$d}]}
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - {displayName: q%1$d}
+                    - displayName: orders
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: Billing %1$d}, {displayName: same}]
+                """;
+        String group = "OCI consumer group Billing 1 in orders";
+        start(file.formatted(1));
+        run(0, "apply", file("other.yaml", "{name: other, sqs: {queues: [{name: shared1}]}}"), "--yes");
+        sqs.deleteQueue(queue -> queue.queueUrl(server.url() + "/000000000000/gone1"));
+
+        String plan = plan(2, file.formatted(2));
+
+        assertThat(plan).contains(group + " is no longer declared, but stays, and keeps getting messages");
+        assertThat(plan.lines().filter(line -> line.startsWith("= leave ")))
+                .map(line -> line.substring("= leave ".length()))
+                .containsExactlyInAnyOrder(
+                        group,
+                        "SQS queue q1",
+                        "SNS topic t1",
+                        "Lambda function f1",
+                        "MNS queue q1",
+                        "MNS topic t1",
+                        "OCI queue q1");
+        assertThat(start(file.formatted(2))).containsOnlyOnce(group + " is no longer declared");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void anOciQueueAndGroupThatWereRenamedByHandAreStillTheDeclaredOnes() {
+        String file = NAMED + """
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - displayName: %s
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: %s}]
+                """;
+        start(file.formatted("orders", "billing"));
+        rename("orders/groups/billing", "invoicing");
+        rename("orders", "sales");
+
+        assertThat(plan(0, file.formatted("orders", "billing")))
+                .contains("displayName is invoicing instead of billing");
+        assertThat(start(file.formatted("orders", "billing"))).contains("0 created");
+        assertThat(plan(0, file.formatted("orders", "invoicing"))).doesNotContain("no longer declared");
+        assertThat(plan(2, file.formatted("orders", "invoicing}, {displayName: billing, isEnabled: false")))
+                .as("two declarations never share a group")
+                .doesNotContain("~ change");
+        assertThat(plan(0, file.formatted("sales", "invoicing"))).isEqualTo("No changes.\n");
+    }
+
+    private void rename(String path, String name) {
+        HttpResponse<String> response =
+                Http.send(Http.request(server.url() + "/_polyqueue/queues/" + path + "?account=default")
+                        .header("Content-Type", "application/json")
+                        .method("PATCH", BodyPublishers.ofString("{\"displayName\":\"" + name + "\"}")));
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+    }
+
+    @Test
     void anArchiveIsSetChangedAndRemovedInEveryApiAndAShorterOneIsALoss() {
         String file = NAMED + """
                 sqs: {queues: [{name: a%1$s}]}

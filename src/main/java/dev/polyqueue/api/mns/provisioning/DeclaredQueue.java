@@ -60,6 +60,8 @@ record DeclaredQueue(
         Map<String, UnaryOperator<QueueDefinition>> changesByKey)
         implements Declared {
 
+    private static final String KIND = "mns-queue";
+
     static final String TAGS = "tags";
     private static final String RETENTION = "MessageRetentionPeriod";
     private static final List<String> KEYS = Stream.of(
@@ -143,12 +145,22 @@ record DeclaredQueue(
 
     @Override
     public String title() {
+        return title(key);
+    }
+
+    private static String title(QueueKey key) {
         return "MNS queue " + key.name();
     }
 
     @Override
     public DeclarationId id() {
-        return DeclarationId.of("mns-queue", key.account(), key.region(), key.name());
+        return DeclarationId.of(KIND, key.account(), key.region(), key.name());
+    }
+
+    static Optional<String> titleIfExists(QueueService queues, DeclarationId id) {
+        return id.isOf(KIND)
+                ? queues.find(id.queue(Provider.ALIBABA)).map(queue -> title(queue.key()))
+                : Optional.empty();
     }
 
     /** @param exists tells whether a queue exists once the declarations are applied */

@@ -102,7 +102,9 @@ public final class MnsSection implements ApiSection {
 
     @Override
     public Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
-        return DeclaredSubscription.RECONCILER.titleFinder(engine.topics());
+        Function<DeclarationId, Optional<String>> inTopics =
+                DeclaredSubscription.RECONCILER.titleFinder(engine.topics());
+        return id -> DeclaredQueue.titleIfExists(engine.queues(), id).or(() -> inTopics.apply(id));
     }
 
     /** The declared queues and topics. */

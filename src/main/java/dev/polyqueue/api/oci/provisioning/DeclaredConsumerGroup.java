@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A consumer group that a queue file or a console request declares. Its display name identifies it within its queue,
- * ignoring case.
+ * ignoring case. The group that it has created keeps belonging to it if somebody renames that.
  *
  * @param queue display name of the queue
  * @param details in a file, with the OCID that its queue's declaration derives
@@ -57,6 +57,10 @@ record DeclaredConsumerGroup(
 
     @Override
     public String title() {
-        return "OCI consumer group " + displayName() + " in " + queue;
+        return title(displayName(), queue);
+    }
+
+    static String title(String displayName, String queue) {
+        return "OCI consumer group " + displayName + " in " + queue;
     }
 }

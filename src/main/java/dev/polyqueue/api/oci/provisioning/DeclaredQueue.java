@@ -97,6 +97,10 @@ record DeclaredQueue(
 
     @Override
     public String title() {
-        return "OCI queue " + details.displayName();
+        return title(details.displayName());
+    }
+
+    static String title(String displayName) {
+        return "OCI queue " + displayName;
     }
 }

@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.provisioning;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.queue.FifoQueueConfig;
@@ -27,6 +28,7 @@ import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.ArchivePeriod;
+import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.Losses;
 import dev.polyqueue.provisioning.Reconciler;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,7 +114,8 @@ class OciProvisioner {
             if (existing.supportsConsumerGroups()) {
                 List<OciConsumerGroup> groups = directory.consumerGroups(existing);
                 declared.consumerGroups()
-                        .forEach(group -> named(group, groups).ifPresent(OciProvisioner::checkNotPrimary));
+                        .forEach(
+                                group -> named(group.displayName(), groups).ifPresent(OciProvisioner::checkNotPrimary));
             }
         });
     }
@@ -132,7 +136,11 @@ class OciProvisioner {
                             .losing(ArchivePeriod.KEY, () -> Losses.ofArchive(existing.engineQueue(), wanted, engine));
                 },
                 OciErrors::unavailable);
-        applied.ifPresent(queue -> reportUnchangeable(declared, queue, reconciler));
+        applied.ifPresent(queue -> {
+            reconciler.keep(DeclarationId.of(DeclaredQueue.KIND, queue.id()));
+            reportUnchangeable(declared, queue, reconciler);
+            reportAbandonedGroups(declared, queue, reconciler);
+        });
         boolean editsCapabilities = reconciler.changes().editsOf(declared).touches(ResourceAttributes.CAPABILITIES);
         if (applied.filter(OciQueue::supportsConsumerGroups).isPresent()) {
             comparePrimary(declared, applied.orElseThrow(), editsCapabilities, reconciler);
@@ -142,17 +150,65 @@ class OciProvisioner {
         for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
             reconciler.reconcile(
                     consumerGroup,
-                    () -> applied.flatMap(queue -> find(consumerGroup, queue)),
+                    () -> applied.flatMap(queue -> find(consumerGroup.displayName(), declared, queue)),
                     () -> transactions.call(() -> create(consumerGroup, applied.orElseThrow())),
-                    (existing, edits) -> change(consumerGroup, existing, edits),
+                    (existing, edits) -> change(consumerGroup, declared, existing, edits),
                     OciErrors::unavailable);
         }
     }
 
-    private Optional<OciConsumerGroup> find(DeclaredConsumerGroup declared, OciQueue queue) {
+    /** The title of the queue that a recorded file's declaration has created. */
+    Optional<String> titleIfExists(DeclarationId id) {
+        return id.isOf(DeclaredQueue.KIND) && id.names().size() == 1
+                ? directory
+                        .findQueue(Tenancies.DEFAULT_ACCOUNT, id.names().getFirst())
+                        .map(queue -> DeclaredQueue.title(queue.displayName()))
+                : Optional.empty();
+    }
+
+    private void reportAbandonedGroups(DeclaredQueue declared, OciQueue queue, Reconciler reconciler) {
+        List<String> names = reconciler.abandoned().stream()
+                .flatMap(id -> id.nameIn(declared.id()).stream())
+                .toList();
+        if (names.isEmpty() || !queue.supportsConsumerGroups()) {
+            return;
+        }
+        List<OciConsumerGroup> groups = directory.consumerGroups(queue);
+        for (String name : names) {
+            match(name, declared, groups)
+                    .filter(group -> !group.isPrimary())
+                    .filter(group -> declared.consumerGroups().stream()
+                            .noneMatch(each ->
+                                    match(each.displayName(), declared, groups).equals(Optional.of(group))))
+                    .ifPresent(group -> reconciler.reportAbandoned(
+                            DeclaredConsumerGroup.title(group.displayName(), queue.displayName()),
+                            group.definition().enabled() ? ", and keeps getting messages" : ""));
+        }
+    }
+
+    private Optional<OciConsumerGroup> find(String name, DeclaredQueue declared, OciQueue queue) {
         return queues.find(queue.key())
                 .flatMap(queues::findAgain) // another server may have just created it
-                .flatMap(current -> named(declared, directory.consumerGroups(new OciQueue(current))));
+                .flatMap(current -> match(name, declared, directory.consumerGroups(new OciQueue(current))));
+    }
+
+    /** The group with a name, or else the one that was created for that name, unless its new name is declared too. */
+    private static Optional<OciConsumerGroup> match(
+            String name, DeclaredQueue declared, List<OciConsumerGroup> candidates) {
+        Predicate<OciConsumerGroup> wasCreatedForIt = group -> group.id()
+                .equals(Ocid.deriveConsumerGroup(group.queue().ocid(), name).toString());
+        Predicate<OciConsumerGroup> isUndeclared = group -> declared.consumerGroups().stream()
+                .noneMatch(each -> each.displayName().equalsIgnoreCase(group.displayName()));
+        return named(name, candidates)
+                .or(() -> candidates.stream()
+                        .filter(wasCreatedForIt.and(isUndeclared))
+                        .findFirst());
+    }
+
+    private static Optional<OciConsumerGroup> named(String name, List<OciConsumerGroup> candidates) {
+        return candidates.stream()
+                .filter(candidate -> candidate.displayName().equalsIgnoreCase(name))
+                .findFirst();
     }
 
     /** As in UpdateQueue, a capability's settings apply to the primary consumer group only when it is added. */
@@ -265,19 +321,13 @@ class OciProvisioner {
         return queue.state(clocks.now(queue.account())) == LifecycleState.DELETING;
     }
 
-    private static Optional<OciConsumerGroup> named(DeclaredConsumerGroup declared, List<OciConsumerGroup> candidates) {
-        return candidates.stream()
-                .filter(candidate -> candidate.displayName().equalsIgnoreCase(declared.displayName()))
-                .findFirst();
-    }
-
     /** Returns empty if the queue has the consumer group already. */
     private Optional<OciConsumerGroup> create(DeclaredConsumerGroup declared, OciQueue queue) {
         Work work = accept(queue.account(), OperationType.CREATE_CONSUMER_GROUP);
         Ocid ocid = Ocid.deriveConsumerGroup(queue.ocid(), declared.displayName());
         Optional<Queue> revised = queues.revise(queue.key(), current -> {
             boolean exists = current.consumerGroup(ocid.unique()).isPresent()
-                    || named(declared, new OciQueue(current).consumerGroups(work.acceptedAt()))
+                    || named(declared.displayName(), new OciQueue(current).consumerGroups(work.acceptedAt()))
                             .isPresent();
             return exists
                     ? Optional.empty()
@@ -285,7 +335,8 @@ class OciProvisioner {
                             .withNewConsumerGroup(declared.details().toDraft(ocid, work)));
         });
         revised.ifPresent(_ -> workRequests.record(work, queue.compartment(), queue.displayName(), ocid.toString()));
-        return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));
+        return revised.flatMap(
+                after -> named(declared.displayName(), new OciQueue(after).consumerGroups(work.acceptedAt())));
     }
 
     private static void checkNotPrimary(OciConsumerGroup existing) {
@@ -295,7 +346,8 @@ class OciProvisioner {
         }
     }
 
-    private Change<OciConsumerGroup> change(DeclaredConsumerGroup declared, OciConsumerGroup existing, Edits edits) {
+    private Change<OciConsumerGroup> change(
+            DeclaredConsumerGroup declared, DeclaredQueue queue, OciConsumerGroup existing, Edits edits) {
         checkNotPrimary(existing);
         return Change.of(existing.definition(), declared.changesFor(edits), QueueWriter::valueOf, change -> {
             resources.change(
@@ -303,7 +355,7 @@ class OciProvisioner {
                     accept(existing.queue().account(), OperationType.UPDATE_CONSUMER_GROUP),
                     Precondition.NONE,
                     before -> change.apply(before.definition()));
-            return find(declared, existing.queue());
+            return find(declared.displayName(), queue, existing.queue());
         });
     }
 }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,17 @@ record DeclaredFunction(
 
     @Override
     public String title() {
+        return title(key);
+    }
+
+    private static String title(FunctionKey key) {
         return "Lambda function " + key.name();
+    }
+
+    static Optional<String> titleIfExists(FunctionService functions, DeclarationId id) {
+        List<String> names = id.names();
+        FunctionKey key = new FunctionKey(names.get(0), names.get(1), names.get(2));
+        return functions.findFunction(key).map(_ -> title(key));
     }
 
     @Override

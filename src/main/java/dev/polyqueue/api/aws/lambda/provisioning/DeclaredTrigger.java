@@ -25,7 +25,6 @@ import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -75,9 +74,9 @@ record DeclaredTrigger(
     /** Deletes the mappings that the files once declared, and no longer do. */
     static void removeDropped(FunctionService functions, Reconciler reconciler) {
         for (DeclarationId id : reconciler.changes().dropped(KIND)) {
-            String title = title(queue(id), id.names().getLast());
+            String title = title(id.queue(Provider.AWS), id.names().getLast());
             functions
-                    .findMapping(queue(id), id.names().getLast())
+                    .findMapping(id.queue(Provider.AWS), id.names().getLast())
                     .filter(_ -> reconciler.mayRemove(id, title))
                     .flatMap(mapping ->
                             reconciler.isPlan() ? Optional.of(mapping) : functions.deleteMapping(mapping.id()))
@@ -89,13 +88,10 @@ record DeclaredTrigger(
     static Optional<String> titleIfExists(FunctionService functions, DeclarationId id) {
         String function = id.names().getLast();
         return id.isOf(KIND)
-                ? functions.findMapping(queue(id), function).map(mapping -> title(mapping.queue(), function))
+                ? functions
+                        .findMapping(id.queue(Provider.AWS), function)
+                        .map(mapping -> title(mapping.queue(), function))
                 : Optional.empty();
-    }
-
-    private static QueueKey queue(DeclarationId id) {
-        List<String> names = id.names();
-        return new QueueKey(Provider.AWS, names.get(0), names.get(1), names.get(2));
     }
 
     /**

@@ -76,7 +76,9 @@ public final class LambdaSection implements ApiSection {
 
     @Override
     public Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
-        return id -> DeclaredTrigger.titleIfExists(LambdaDeclarations.service(engine), id);
+        return id -> id.isOf(DeclarationId.FUNCTION)
+                ? DeclaredFunction.titleIfExists(LambdaDeclarations.service(engine), id)
+                : DeclaredTrigger.titleIfExists(LambdaDeclarations.service(engine), id);
     }
 
     private record LambdaDeclarations(Map<FunctionKey, DeclaredFunction> functions) implements Declarations {

@@ -7,10 +7,12 @@ import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
 import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ArchivePeriod;
@@ -47,14 +49,24 @@ record DeclaredQueue(
         Map<String, String> tags)
         implements Declared {
 
+    private static final String KIND = "sqs-queue";
+
     @Override
     public String title() {
+        return title(key);
+    }
+
+    private static String title(QueueKey key) {
         return "SQS queue " + key.name();
     }
 
     @Override
     public DeclarationId id() {
-        return DeclarationId.of("sqs-queue", key.account(), key.region(), key.name());
+        return DeclarationId.of(KIND, key.account(), key.region(), key.name());
+    }
+
+    static Optional<String> titleIfExists(QueueService queues, DeclarationId id) {
+        return id.isOf(KIND) ? queues.find(id.queue(Provider.AWS)).map(queue -> title(queue.key())) : Optional.empty();
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.ApiSettings;
 import dev.polyqueue.provisioning.ArchivePeriod;
+import dev.polyqueue.provisioning.DeclarationId;
 import dev.polyqueue.provisioning.Edits;
 import dev.polyqueue.provisioning.FileCheck;
 import dev.polyqueue.provisioning.FileEntry;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,11 @@ public final class SqsSection implements ApiSection {
     @Override
     public String key() {
         return KEY;
+    }
+
+    @Override
+    public Function<DeclarationId, Optional<String>> titleFinder(EngineServices engine) {
+        return id -> DeclaredQueue.titleIfExists(engine.queues(), id);
     }
 
     @Override
