@@ -11,10 +11,11 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.springframework.util.StringUtils;
 
 /**
- * Why a message became a dead letter, according to its stored attempts.
+ * Why a message became a dead letter, according to its last two attempts, or to a late delete in any attempt.
  *
  * @param kind {@code lateDelete}: the consumer finished too late. {@code lateExtension}: it was still working after the
  *     visibility timeout. {@code released}: it last changed the timeout to 0. {@code timeoutChanged}: it last changed
@@ -44,6 +45,9 @@ record DeadLetterCause(Kind kind, String explanation) {
         UNKNOWN
     }
 
+    /** The last attempt alone would not do, because its slow consumer may not have answered yet. */
+    private static final int DECIDING_ATTEMPTS = 2;
+
     private static final DeadLetterCause NOT_RECORDED = new DeadLetterCause(
             Kind.UNKNOWN, "It was received before the upgrade to a release that stores each message's attempts.");
 
@@ -54,9 +58,18 @@ record DeadLetterCause(Kind kind, String explanation) {
             return Optional.of(NOT_RECORDED)
                     .filter(_ -> message.deadLetterSource() != null || group.isDeadLetterGroup());
         }
-        return Attempts.mostTelling(failed)
+        return Attempts.mostTelling(deciding(failed))
                 .map(attempt -> of(attempt, failed.getLast().number(), message.attempts()))
                 .or(() -> Optional.of(NOT_RECORDED));
+    }
+
+    /** An early mishap does not explain later failures, but a late delete means that the work has been done. */
+    private static List<DeliveryAttempt> deciding(List<DeliveryAttempt> failed) {
+        return IntStream.range(0, failed.size())
+                .filter(i -> i >= failed.size() - DECIDING_ATTEMPTS
+                        || failed.get(i).evidence() == DeliveryAttempt.Evidence.LATE_DELETE)
+                .mapToObj(failed::get)
+                .toList();
     }
 
     private static DeadLetterCause of(DeliveryAttempt telling, int receives, Attempts all) {

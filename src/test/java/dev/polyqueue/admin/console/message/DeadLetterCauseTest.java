@@ -12,6 +12,7 @@ import dev.polyqueue.engine.message.DeliveryAttempt.Late;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,22 @@ class DeadLetterCauseTest {
         assertThat(kind(extended, released)).isEqualTo(Kind.LATE_EXTENSION);
         assertThat(kind(released, silent)).isEqualTo(Kind.RELEASED);
         assertThat(kind(silent, attempt(2, End.UNDELIVERED, null, null))).isEqualTo(Kind.NO_RESPONSE);
+    }
+
+    @Test
+    void theLastTwoAttemptsDecideUnlessOneWasFinishedTooLate() {
+        assertThat(kindAfterTimeouts(attempt(1, End.RELEASED, null, null), 9)).isEqualTo(Kind.NO_RESPONSE);
+        assertThat(kindAfterTimeouts(attempt(1, End.NONE, null, "no"), 2)).isEqualTo(Kind.NO_RESPONSE);
+        assertThat(kindAfterTimeouts(attempt(1, End.NONE, EXTENSION, null), 2)).isEqualTo(Kind.NO_RESPONSE);
+
+        assertThat(kindAfterTimeouts(attempt(1, End.NONE, EXTENSION, null), 1)).isEqualTo(Kind.LATE_EXTENSION);
+        assertThat(kindAfterTimeouts(attempt(1, End.NONE, DELETE, null), 9)).isEqualTo(Kind.LATE_DELETE);
+    }
+
+    private static Kind kindAfterTimeouts(DeliveryAttempt first, int timeouts) {
+        return kind(IntStream.rangeClosed(1, 1 + timeouts)
+                .mapToObj(number -> number == 1 ? first : attempt(number, End.NONE, null, null))
+                .toArray(DeliveryAttempt[]::new));
     }
 
     @Test
