@@ -293,12 +293,31 @@ class FaultsIT {
         Message duplicate = receiveOne(queue);
         changeVisibility(queue, duplicate, 60);
         assertThat(account.receive(queue)).isEmpty();
+        assertThat(whyNotIdle())
+                .contains("was deleted, and then a fault delivered it again; that duplicate is in flight in orders")
+                .doesNotContain("never deleted");
         changeVisibility(queue, duplicate, 0);
+        assertThat(whyNotIdle()).contains("that duplicate was released in orders");
         Message again = receiveOne(queue);
         account.delete(queue, again);
 
         assertThat(again.messageId()).isEqualTo(id);
         assertThat(account.get("queues/orders/idle").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aDuplicatedMessageThatNobodyHasDeletedIsCalledSo() {
+        String queue = account.createQueue("orders");
+        fault("{'duplicate':true}");
+        account.send(queue, "one");
+        receiveOne(queue);
+        receiveOne(queue);
+
+        assertThat(whyNotIdle()).contains("was received 2 times and never deleted");
+    }
+
+    private String whyNotIdle() {
+        return account.get("queues/orders/idle?wait=0s").at("/detail").stringValue();
     }
 
     private void changeVisibility(String queue, Message message, int seconds) {

@@ -203,6 +203,7 @@ final class MessageDescriber {
                 copy.source().identity(),
                 copy.last().type(),
                 copy.receives(),
+                copy.wasDeleted(),
                 isHidden(copy),
                 batchingWindow(copy),
                 Optional.ofNullable(copy.late()).map(MessageEvent::type),
@@ -271,6 +272,12 @@ final class MessageDescriber {
         String received = "was received " + FailureTexts.count(copy.receives(), "time");
         String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
         String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
+        if (copy.wasDeleted() && copy.isPending()) {
+            return "was deleted, and then a fault delivered it again; that duplicate "
+                    + (isHidden(copy)
+                            ? "is in flight in " + where + remaining
+                            : (last.type() == EventType.RELEASED ? "was released in " : "has timed out in ") + where);
+        }
         String reason = reason(last);
         String notDeleted = copy.late() != null && copy.late().type() == EventType.LATE_DELETE
                 ? "not deleted in time"

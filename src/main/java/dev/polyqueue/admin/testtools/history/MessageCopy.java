@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param receives its receive count there
  * @param failure its latest {@code invokeFailed} event there, if any
  * @param late its latest {@code lateDelete} event there, or else its latest {@code lateExtension} event, if any
+ * @param wasDeleted whether it has been deleted there. Later events then are those of a duplicate that a fault created
  */
 public record MessageCopy(
         EventSource source,
@@ -21,18 +22,19 @@ public record MessageCopy(
         MessageEvent last,
         int receives,
         @Nullable MessageEvent failure,
-        @Nullable MessageEvent late) {
+        @Nullable MessageEvent late,
+        boolean wasDeleted) {
 
     /** The state after a message's first event in a source. */
     public static MessageCopy first(EventSource source, MessageEvent event) {
-        return new MessageCopy(source, event.number(), event, 0, null, null).after(source, event);
+        return new MessageCopy(source, event.number(), event, 0, null, null, false).after(source, event);
     }
 
     /** @param current the source as the event knows it */
     MessageCopy after(EventSource current, MessageEvent event) {
         EventType type = event.type();
         if (type == EventType.SENT) { // an OCI dead letter that returns starts over
-            return new MessageCopy(current, arrival, event, 0, null, null);
+            return new MessageCopy(current, arrival, event, 0, null, null, false);
         }
         boolean isMoreTelling = type == EventType.LATE_DELETE || late == null || late.type() == type;
         return new MessageCopy(
@@ -41,7 +43,8 @@ public record MessageCopy(
                 type.isRemark() ? last : event,
                 event.takesBackReceive() ? Math.max(0, receives - 1) : receives + (type == EventType.RECEIVED ? 1 : 0),
                 type == EventType.INVOKE_FAILED ? event : failure,
-                type.isLate() && isMoreTelling ? event : late);
+                type.isLate() && isMoreTelling ? event : late,
+                wasDeleted || type == EventType.DELETED);
     }
 
     /** Returns the current state of every copy of the messages that the events refer to. */
