@@ -309,6 +309,11 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showMessageGroupBatch:
+    parameters: {queue: {example: ordered.fifo}, messageGroup: {example: customer-1}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   countDeadLetters:
     parameters: {queue: {example: peeked}, by: {example: error}}
     responses:

@@ -108,6 +108,7 @@ record ConsoleOperations(Caller c) {
                     time("stopTask", "DELETE", task, "");
                 }),
                 () -> get("listMessageGroups, a page", "/queues/orders.fifo/message-groups?limit=10"),
+                () -> get("showMessageGroupBatch", "/queues/orders.fifo/message-groups/batch?messageGroup=1"),
                 () -> c.timePerThing("countDeadLetters, per message", request("GET", "/queues/dead/dead-letters", "")));
     }
 

@@ -1,3 +1,4 @@
+import { OUTCOMES } from './archive.js';
 import { tags, when } from './elements.js';
 import { count, period } from './format.js';
 
@@ -13,7 +14,7 @@ const moment = (time) =>
  *
  * @param {Schemas['AttemptView']} attempt
  */
-function facts({ received, until, end, changed, lateDelete, lateExtension, error }) {
+function facts({ received, until, timedOut, end, changed, lateDelete, lateExtension, error }) {
   const ends = {
     released: () => `Released after ${between(received, changed)}`,
     timeoutChanged: () => `Timeout changed to ${between(changed, until)} after ${between(received, changed)}`,
@@ -21,7 +22,8 @@ function facts({ received, until, end, changed, lateDelete, lateExtension, error
     releasedInConsole: () => `Released in the console after ${between(received, changed)}`,
   };
   return [
-    end ? ends[end]?.() : until && !error && `Timeout of ${between(received, until)}`,
+    ends[end]?.(),
+    timedOut && !error && `Timed out after ${between(received, until)}`,
     lateExtension && `Late extension after ${between(received, lateExtension)}`,
     lateDelete && `Late delete after ${between(received, lateDelete)}`,
     error && `Error: ${error}`,
@@ -31,9 +33,9 @@ function facts({ received, until, end, changed, lateDelete, lateExtension, error
 /**
  * A message's stored attempts. The server keeps the first and the latest few, so the numbers can have gaps.
  *
- * @param {Schemas['AttemptView'][]} attempts
+ * @param {Message} message
  */
-export function attemptList(attempts) {
+export function attemptList({ attempts, archived }) {
   return section(
     h2('Attempts'),
     ol(
@@ -56,6 +58,7 @@ export function attemptList(attempts) {
           deadLettered && li(moment(deadLettered), div('Moved to the dead-letter queue')),
         ];
       }),
+      archived && li(moment(archived.finished), div(OUTCOMES[archived.outcome])),
     ),
   );
 }

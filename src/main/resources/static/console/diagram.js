@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { get } from './api.js';
 import { mark, SearchField, staleCountsNotice, tags } from './elements.js';
-import { count, rate, Rates } from './format.js';
+import { count, duration, rate, Rates } from './format.js';
 import { components, layout, loadLayout } from './layout.js';
 import { Query } from './query.js';
 import { address, filter } from './route.js';
@@ -180,7 +180,7 @@ export class DiagramScreen extends Component {
             span(
               {
                 class: `label ${edge.failure ? 'alarm' : ''}`,
-                title: edge.failure ?? edge.label,
+                title: edge.label,
                 'aria-hidden': 'true',
                 style: { left: `${arranged.edges[i].x}px`, top: `${arranged.edges[i].y}px` },
               },
@@ -200,18 +200,26 @@ export class DiagramScreen extends Component {
             },
             this.node(
               node,
-              edges.find((edge) => edge.to === node.id && edge.failure)?.failure,
+              problemOf(node, edges),
               edges.filter((edge) => edge.from === node.id).map((edge) => described(edge, byId.get(edge.to))),
             ),
           ),
         ),
       ),
+      edges
+        .filter(isPast)
+        .map((edge) =>
+          p(
+            { class: 'alarm failure' },
+            `From ${byId.get(edge.from).name} to ${byId.get(edge.to).name}, ${ago(edge)}: ${edge.failure}`,
+          ),
+        ),
     );
   }
 
   /**
    * @param {Node} node
-   * @param {string} [failure] why pushes to it or its invocations fail
+   * @param {string} [failure] why it gets nothing, or when it last failed
    * @param {string[]} [targets] its edges in words
    */
   node(node, failure, targets = []) {
@@ -291,6 +299,22 @@ export class DiagramScreen extends Component {
   }
 }
 
+/** Whether an edge's failure is a past attempt's, rather than the present state. */
+const isPast = ({ failedSecondsAgo }) => failedSecondsAgo !== undefined;
+
+const ago = ({ failedSecondsAgo }) => `${duration(failedSecondsAgo)} ago`;
+
+/**
+ * A queue shows only its present state, because one subscription's failed message says little about it.
+ *
+ * @param {Node} node
+ * @param {Edge[]} edges
+ */
+function problemOf(node, edges) {
+  const edge = edges.find((each) => each.to === node.id && each.failure && !(node.queue && isPast(each)));
+  return edge && (isPast(edge) ? `Failed ${ago(edge)}` : edge.failure);
+}
+
 const owner = ({ account, region }) => `${account} · ${region}`;
 
 /** @param {Node} node */
@@ -328,7 +352,7 @@ function merged(edges) {
     byEnds.set(
       ends,
       other
-        ? { ...edge, failure: edge.failure ?? other.failure, label: `${other.label || 'all'}, ${label || 'all'}` }
+        ? { ...(edge.failure ? edge : other), label: `${other.label || 'all'}, ${label || 'all'}` }
         : { ...edge, label },
     );
   }

@@ -61,12 +61,16 @@ export function keyOf({ number, event, request, messageId }) {
  */
 export function eventName({ type, receiveCount, attempt, reason }) {
   const [name, state] = EVENTS[type === 'pushed' && reason ? 'skipped' : type]; // SMS and email are never sent
-  const times = type === 'received' ? receiveCount : attempt;
+  const times =
+    type === 'received'
+      ? receiveCount > 1 && ` ×${count(receiveCount)}`
+      : attempt > 1 && ` on attempt ${count(attempt)}`;
   return span(
     { class: `happening ${state}` },
     mark(state),
-    name,
-    times > 1 && span({ class: 'times' }, ` ×${count(times)}`),
+    type === 'pushFailed' && times
+      ? `Attempt ${count(attempt)} failed`
+      : [name, times && span({ class: 'times' }, times)],
   );
 }
 

@@ -13,10 +13,12 @@ const {
   a,
   button,
   div,
+  fieldset,
   form,
   h2,
   input,
   label,
+  legend,
   li,
   option,
   p,
@@ -142,8 +144,7 @@ export class MessageGroupsScreen extends Component {
       route: { queue, filters },
       clock,
     } = this.props;
-    const shown = blocker ?? first;
-    const { state, body, decodedBody, receiveCount } = shown;
+    const { state, body, decodedBody, receiveCount } = blocker ?? first;
     return tr(
       { key: name, class: state },
       td(
@@ -168,7 +169,7 @@ export class MessageGroupsScreen extends Component {
             {
               type: 'button',
               title: 'Delete the next message so that the one after it can be delivered',
-              onClick: () => this.skip(name, first, shown),
+              onClick: () => this.skip(name, first),
             },
             'Skip',
           ),
@@ -201,31 +202,46 @@ export class MessageGroupsScreen extends Component {
     ask({ title, action: 'Release', lookUp });
   }
 
-  /**
-   * @param {Message} first
-   * @param {Message} shown
-   */
-  skip(name, first, shown) {
-    const title = `Skip the next message in ${name}?`;
+  /** @param {Message} first */
+  skip(name, first) {
+    const { api, queue, group, report } = this.props;
+    const { one } = groupWords(queue.api);
+    const gone = `The message has already left the ${one}: it was deleted, expired or became a dead letter.`;
     const lookUp = async () => {
-      const batch = await this.inFlight(name);
-      // A consumer that retries may have released the first, and still hold the messages behind it
-      const others = batch.some(({ id }) => id === shown.id) ? batch.filter(({ id }) => id !== first.id) : [];
-      const skipped = [first, ...others];
-      return {
-        run: question(this.props, 'delete', skipped, { isNamed: true }).run,
-        details: bodies(skipped),
-        warning: `A consumer may be working on ${skipped.length === 1 ? 'it' : 'them'}.`,
-        ...(skipped.length === 1
-          ? { text: 'This deletes the message so that the one after it can be delivered.' }
-          : {
-              title: `Skip a batch of ${messages(skipped.length)} in ${name}?`,
-              text: 'This deletes all of them, because each one blocks the messages that follow.',
-            }),
+      const { messages: batch } = await api.get('/message-groups/batch', { group: group.name, messageGroup: name });
+      const run = async ({ extent }) => {
+        const keys = (extent === 'batch' ? batch : batch.slice(0, 1)).map(({ key }) => key);
+        const body = { action: 'delete', messages: keys, evenIfReceived: true };
+        const { done, changed } = await api.request('POST', '/actions', { group: group.name }, body);
+        if (done === 0) {
+          throw new Error(`Nothing was deleted. ${gone}`);
+        }
+        report(`Deleted ${messages(done)}.${changed > 0 ? ` ${count(changed)} had already left the ${one}.` : ''}`);
       };
+      return batch[0]?.id !== first.id
+        ? { text: gone }
+        : {
+            run,
+            text: 'This deletes the message so that the one after it can be delivered.',
+            warning: 'A consumer may be working on it.',
+            details: [bodies(batch), batch.length > 1 && extents(batch.length, one)],
+          };
     };
-    ask({ title, action: 'Skip', isDangerous: true, lookUp });
+    ask({ title: `Skip the next message in ${name}?`, action: 'Skip', isDangerous: true, lookUp });
   }
+}
+
+function extents(size, groupWord) {
+  const choice = (value, title) =>
+    label(
+      { class: 'check' },
+      input({ type: 'radio', name: 'extent', value, defaultChecked: value === 'first' }),
+      title,
+    );
+  return [
+    p(`Consumers have received all ${size}. Any that is in flight blocks the ${groupWord} until its timeout ends.`),
+    fieldset(legend('Delete'), choice('first', 'Only the first'), choice('batch', `All ${size}`)),
+  ];
 }
 
 /** @param {Message[]} batch */

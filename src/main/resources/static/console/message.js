@@ -110,7 +110,7 @@ export class MessagePanel extends Component {
             ]),
           ),
         ),
-      hasAttempts && attemptList(message.attempts),
+      hasAttempts && attemptList(message),
       events?.length > 0 && section(history(events, this.props.queue.consumerGroupCount > 1)),
       section(h2('Details'), this.facts(message, clock)),
       Object.keys(message.systemAttributes ?? {}).length > 0 &&

@@ -22,7 +22,9 @@ export class MissedNotice extends Component {
     const { queue, group, filters } = this.props;
     const { api, account, region, key } = queue;
     const search = { api, account, region, queue: key, ...selection(filters), messageGroup: filters.messageGroup };
-    const pages = await Promise.all(['dropped', 'sent'].map((type) => get('/tail', { ...search, type })));
+    const pages = await Promise.all(
+      ['dropped', 'sent'].map((type) => get('/tail', { ...search, searchIn: 'messages', type })),
+    );
     return pages
       .flatMap(({ entries }) => entries)
       .sort((one, other) => other.number - one.number)

@@ -23,17 +23,18 @@ const SHOWN = 50;
  * }>}
  */
 export class PassedThrough extends Component {
-  /** @type {Query<{ entries: Schemas['TailEntry'][], hasMore?: boolean, cursor?: number }>} */
+  /** @type {Query<{ entries: Schemas['TailEntry'][], hasMore?: boolean, cursor?: number, run?: string }>} */
   passed = new Query(this, (before) => (server.testTools ? this.load(before ?? {}) : { entries: [] }));
 
   /** Everything up to the number `cursor` has been read. */
-  async load({ entries = [], hasMore = false, cursor = 0 }) {
+  async load({ entries = [], hasMore = false, cursor = 0, run = undefined }) {
     const { queue, group, filters } = this.props;
     const { api, account, region, name, key, groups } = queue;
     const owners = groups.filter((each) => !each.deadLettersOf);
     const owner = owners.find((each) => each.name === (group.deadLettersOf ?? group.name));
     const page = await get('/tail', {
       show: 'departures',
+      searchIn: 'messages',
       api,
       account,
       region,
@@ -43,16 +44,18 @@ export class PassedThrough extends Component {
       messageGroup: filters.messageGroup,
       field: columnsOf(filters).join(),
       after: cursor,
+      run,
       limit: SHOWN,
     });
     const own = page.entries.filter(
       ({ event }) => event.queue && (event.queue !== name) === Boolean(group.deadLettersOf),
     );
-    const all = [...own.reverse(), ...(page.next === undefined ? entries : [])];
+    const all = [...own.reverse(), ...(page.next === undefined && !page.restarted ? entries : [])];
     return {
       entries: all.slice(0, SHOWN),
-      hasMore: hasMore || page.next !== undefined || all.length > SHOWN,
-      cursor: page.cursor < cursor ? 0 : page.cursor, // numbers begin again after a restart
+      hasMore: (hasMore && !page.restarted) || page.next !== undefined || all.length > SHOWN,
+      cursor: page.cursor,
+      run: page.run,
     };
   }
 

@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get, server } from './api.js';
 import { encoded } from './body.js';
 import { leaveDraft } from './dialog.js';
-import { tags } from './elements.js';
+import { mark, tags } from './elements.js';
 import { eventName } from './entries.js';
 import { Form } from './form.js';
 import {
@@ -18,7 +18,7 @@ import { Query } from './query.js';
 import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
-const { a, button, code, div, h2, input, label, li, ol, p, section, small } = tags;
+const { a, button, code, div, h2, input, label, li, ol, p, section, small, span } = tags;
 
 const MAX_NAMED = 10;
 const ATTRIBUTE_TYPES = {
@@ -158,12 +158,14 @@ export class PublishForm extends Component {
       h2('Published'),
       p(link),
       unknown && p({ class: 'note' }, `Check the counts below to see what happened to it. ${unknown}`),
-      events?.length === 0 && p({ class: 'note' }, 'No subscription has received it yet.'),
-      events?.length > 0 &&
+      events &&
         ol(
           { class: 'life outcomes' },
           events.map((event) =>
             li({ key: event.number }, eventName(event), div(event.subscriptionName, reasonList(event, 'note'))),
+          ),
+          this.past.data.awaiting.map((name) =>
+            li(span({ class: 'happening inFlight' }, mark('inFlight'), 'No answer yet'), div(name)),
           ),
         ),
     ];

@@ -78,7 +78,8 @@ async function stored(parameters, after, limit) {
 
 /** @returns {Promise<Step>} */
 async function departed(parameters, before, limit) {
-  const { entries, next, forgotten } = await get('/tail', { ...parameters, show: 'departures', before, limit });
+  const scope = { show: 'departures', searchIn: 'messages' };
+  const { entries, next, forgotten } = await get('/tail', { ...parameters, ...scope, before, limit });
   return {
     next,
     isForgotten: forgotten,

@@ -31,6 +31,7 @@ const KINDS = [
  * @typedef {object} Excerpt
  * @property {Entry[]} entries without a gap, the oldest first
  * @property {number} cursor everything up to this number has been read
+ * @property {string} [run] the server's run that the numbers belong to
  * @property {number} [earlier] if there may be earlier entries, the number that they come before
  * @property {boolean} [hasLater] whether there are entries that the page has no room for
  * @property {boolean} [isForgotten]
@@ -150,34 +151,42 @@ export class TailScreen extends Component {
     }
     const page = await this.read({
       after: shown.cursor,
+      run: shown.run,
       order: fromEnd ? 'newest' : 'oldest',
       limit: Math.max(1, room),
     });
-    if (page.cursor < shown.cursor) {
-      // numbers begin again after a restart
-      this.setState({ isRestarted: true, isFollowing: true });
-      filter({ after: '', event: '' });
-      return this.readOn({ entries: [], cursor: 0 }, true);
+    if (page.restarted) {
+      return this.startOver();
     }
     if (room <= 0 && page.entries.length > 0) {
       return { ...shown, hasLater: true };
     }
+    const { run } = page;
     const hasMore = page.next !== undefined;
     const cursor = fromEnd ? page.cursor : (page.next ?? page.cursor);
     const isForgotten = shown.isForgotten || page.forgotten;
     if (page.entries.length === 0 && !hasMore && !shown.hasLater) {
-      return Object.assign(shown, { cursor, isForgotten }); // the same object, so that nothing is rendered again
+      return Object.assign(shown, { cursor, run, isForgotten }); // the same object, so that nothing is rendered again
     }
     const grown =
       fromEnd && hasMore
         ? { entries: page.entries, earlier: page.next }
         : { entries: joined(shown.entries, page.entries) };
-    return latest({ ...shown, ...grown, cursor, isForgotten, hasLater: !fromEnd && hasMore }, MAX_ROWS);
+    return latest({ ...shown, ...grown, cursor, run, isForgotten, hasLater: !fromEnd && hasMore }, MAX_ROWS);
+  }
+
+  startOver() {
+    this.setState({ isRestarted: true, isFollowing: true });
+    filter({ after: '', event: '' });
+    return this.readOn({ entries: [], cursor: 0 }, true);
   }
 
   /** @param {Excerpt} shown */
   async readEarlier(shown) {
-    const page = await this.read({ before: shown.earlier });
+    const page = await this.read({ before: shown.earlier, run: shown.run });
+    if (page.restarted) {
+      return this.startOver();
+    }
     const all = joined(page.entries, shown.entries);
     const entries = all.slice(0, MAX_ROWS);
     const cut = entries.length < all.length && { cursor: entries.at(-1).number, hasLater: true };
@@ -197,7 +206,8 @@ export class TailScreen extends Component {
     }
     const has = ({ entries }) => entries.some((entry) => keyOf(entry) === event);
     const staysPut = has(shown) || (number > shown.cursor && !shown.hasLater);
-    const moved = staysPut ? shown : await this.readOn({ entries: [], cursor: number - 1, earlier: number }, false);
+    const there = { entries: [], cursor: number - 1, run: shown.run, earlier: number };
+    const moved = staysPut ? shown : await this.readOn(there, false);
     moved !== shown && has(moved) && this.setState({ isFollowing: false });
     return { ...(has(moved) ? moved : shown), sought: event };
   }
@@ -410,7 +420,7 @@ export class TailScreen extends Component {
         ? td(
             { class: 'body' },
             span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)),
-            reasonList(event, isProblem ? 'alarm' : 'note'),
+            reasonList(event, isProblem ? 'alarm' : 'note', filters.value),
           )
         : td(
             { class: 'result' },

@@ -79,8 +79,9 @@ const APIS = {
 const REGION_IN_URL = /(?<=\/\/sqs\.|\/\/(?=[^.]+\.queue\.)|\/queue\/)[a-z-]+-\d+(?=[./])/;
 
 const unmatched = (topic) => `${messages(topic.unmatched)} matched no subscription`;
-const undeliverable = ({ failing }) =>
-  `Cannot deliver to ${failing.slice(0, 3).join(', ')}${failing.length > 3 ? ' and others' : ''}`;
+const undeliverable = ({ failing, failedSecondsAgo }) =>
+  `Delivery to ${failing.slice(0, 3).join(', ')}${failing.length > 3 ? ' and others' : ''}` +
+  ` last failed ${duration(failedSecondsAgo)} ago`;
 
 /**
  * All topics.

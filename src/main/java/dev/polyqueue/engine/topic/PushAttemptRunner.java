@@ -132,7 +132,11 @@ final class PushAttemptRunner {
      * confirm a {@link Target#refusedBy}.
      */
     Target cachedTarget(Push push, QueueKey key) {
-        return find(key, queue -> pushSender(push).refusal(push, queue));
+        Target target = find(key, queue -> pushSender(push).refusal(push, queue));
+        if (target.queue() == null) {
+            observers.forEach(observer -> observer.refused(push.subscription(), target.refusedBy()));
+        }
+        return target;
     }
 
     /** Like {@link #cachedTarget}, for the dead-letter queue. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,17 @@ public interface PushObserver {
     default void deduplicated(Topic topic, long originalId, Publication.Draft draft) {}
 
     /**
+     * A subscribed queue does not take a message. The attempt's end follows, unless the publish fails.
+     *
+     * @param queue null if it does not exist
+     */
+    default void refused(Subscription subscription, @Nullable Queue queue) {}
+
+    /**
      * A push attempt has ended. Also called for confirmations, which are never reported to {@link #published}.
      *
      * @param reason a human-readable explanation of why it failed, or why a message that counts as delivered was not
      *     sent; otherwise null
      */
-    void ended(Push push, Push.Outcome outcome, @Nullable String reason);
+    default void ended(Push push, Push.Outcome outcome, @Nullable String reason) {}
 }

@@ -148,8 +148,8 @@ class ActionScopeBrowserIT {
         pages.open(client.pathOf("orders.fifo") + "?view=message-groups");
 
         pages.press("Skip");
-        pages.seeText("Skip a batch of 3 messages in Ada?");
         pages.seeTexts("dialog li", "a1", "a2", "a3");
+        pages.field("All 3").click();
         pages.picture("skip-batch");
         hide(queue, first, 700);
         pages.press("Skip");
@@ -169,7 +169,8 @@ class ActionScopeBrowserIT {
         hide(queue, client.receive(queue, 3).getFirst(), 0);
         pages.open(client.pathOf("orders.fifo") + "?view=message-groups");
         pages.press("Skip");
-        pages.seeTexts("dialog li", "poison");
+        pages.seeTexts("dialog li", "poison", "a", "b");
+        assertThat(pages.field("Only the first").isSelected()).isTrue();
         assertThat(client.receive(queue, 1)).extracting(Message::body).containsExactly("poison");
         pages.press("Skip");
         pages.seeText("Deleted 1 message.");
@@ -202,6 +203,7 @@ class ActionScopeBrowserIT {
 
         pages.press("Skip");
         pages.seeTexts("dialog li", "a1", "a2");
+        pages.field("All 2").click();
         pages.press("Skip");
 
         pages.seeText("Deleted 2 messages.");

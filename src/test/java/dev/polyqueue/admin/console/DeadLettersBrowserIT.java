@@ -152,7 +152,7 @@ class DeadLettersBrowserIT {
         pages.picture("late-causes");
         pages.see(By.xpath("//tr[contains(., 'No consumer deleted it')]//button[.='Redrive']"))
                 .click();
-        pages.seeText("that came from shop and were neither deleted nor released");
+        pages.seeText("that came from shop and were left to time out");
         pages.seeNoText("may be processed again");
         pages.press("Cancel");
         pages.see(By.xpath("//tr[contains(., 'too late')]//button[.='Redrive']"))
@@ -167,7 +167,7 @@ class DeadLettersBrowserIT {
         assertThat(pages.see(By.cssSelector(".attempts")).getText())
                 .containsSubsequence(
                         "Receive 1 by 127.0.0.1",
-                        "Timeout of 2",
+                        "Timed out after 2",
                         "Late delete after 9",
                         "Moved to the dead-letter queue");
         pages.picture("late-dead-letter");

@@ -105,6 +105,26 @@ class FlowBrowserIT {
     }
 
     @Test
+    void theTailStartsOverAfterARestartEvenIfTheNumbersHaveGrown() {
+        client.send(client.createQueue("orders"), "old");
+        pages.open("tail?show=events&account=" + client.account);
+        pages.seeTexts(".event .body", "old");
+        client.send(client.urlOf("orders"), "new");
+        pages.seeTexts(".event .body", "old", "new");
+        assertThat(pages.texts(".notice")).isEmpty();
+
+        pages.browser.driver().executeScript("""
+                const send = fetch;
+                window.fetch = (address, options) => send(String(address).replace(/run=[^&]+/, (run) => {
+                  window.fetch = send;
+                  return 'run=earlier';
+                }), options);""");
+
+        pages.seeText("The server restarted");
+        pages.seeTexts(".event .body", "old", "new");
+    }
+
+    @Test
     void aLongTailIsBoundedAndCanBeReadFromEitherEnd() {
         String queue = client.createQueue("busy");
         long after = client.read("/tail").at("/cursor").longValue();
@@ -267,7 +287,11 @@ class FlowBrowserIT {
             client.send(client.urlOf("orders"), "{\"kind\":\"order\"}");
 
             pages.open("diagram?account=" + client.account);
-            pages.seeTexts(".node.function.alarming .reason", "TypeError: " + hostile);
+            pages.seeText("sec ago: TypeError: " + hostile);
+            assertThat(pages.texts(".node.alarming .reason"))
+                    .singleElement()
+                    .asString()
+                    .matches("Failed .* ago");
             assertThat(pages.texts(".node.function .name")).containsExactlyInAnyOrder("audit", "billing", "mailer");
             assertThat(pages.texts(".canvas .label")).contains("disabled");
             pages.picture("lambda-diagram");

@@ -96,6 +96,21 @@ class MessageGroupsBrowserIT {
     }
 
     @Test
+    void skippingAMessageThatHasLeftMeanwhileFails() {
+        pages.press("Skip");
+        pages.seeTexts("dialog li", "a1");
+        String key =
+                client.listed("key", "/payments.fifo/messages?state=inFlight").getFirst();
+        client.change("POST", "/payments.fifo/actions", "{'action':'delete','messages':['" + key + "']}");
+
+        pages.press("Skip");
+
+        pages.seeText("Nothing was deleted. The message has already left the message group");
+        pages.picture("skip-too-late");
+        assertThat(client.bodies("payments.fifo")).containsExactlyInAnyOrder("a2", "a3", "b1");
+    }
+
+    @Test
     void theMessagesOfAGroupAreAClickAway() {
         pages.see(By.linkText("Ada")).click();
 

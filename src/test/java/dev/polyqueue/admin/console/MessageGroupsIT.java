@@ -2,11 +2,15 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.console.ArchivingQueue.Held;
+import dev.polyqueue.admin.console.ArchivingQueue.Kind;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import tools.jackson.databind.JsonNode;
@@ -92,7 +96,41 @@ class MessageGroupsIT {
         client.createQueue("plain");
 
         assertThat(client.status("GET", "/plain/message-groups")).isEqualTo(400);
+        assertThat(client.status("GET", "/ordered.fifo/message-groups/batch?messageGroup="))
+                .isEqualTo(400);
         assertThat(client.status("GET", "/ordered.fifo/message-groups?order=random"))
                 .isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS_FIFO", "OCI_FIFO", "MNS_FIFO"})
+    void aBatchIsTheSameWhetherOrNotItsConsumerHoldsIt(Kind kind) {
+        try (ArchivingQueue fifo = new ArchivingQueue(kind)) {
+            String batch = fifo.path("/message-groups/batch?messageGroup=Ada");
+            assertThat(fifo.client.listed("body", batch)).isEmpty();
+            fifo.send("a1", "a2", "a3");
+            assertThat(fifo.client.listed("body", batch)).containsExactly("a1");
+
+            List<Held> held = fifo.receive();
+            List<String> received = held.stream().map(Held::body).toList();
+            fifo.send("a4");
+            assertThat(fifo.client.listed("body", batch)).isEqualTo(received);
+            held.forEach(each -> each.hide().accept(0));
+            assertThat(fifo.client.listed("body", batch)).isEqualTo(received);
+        }
+    }
+
+    @Test
+    void receivesFromTheSourceQueueMakeNoBatchOfDeadLetters() {
+        try (ArchivingQueue fifo = ArchivingQueue.withOneAttempt(Kind.SQS_FIFO)) {
+            fifo.send("a1", "a2");
+            fifo.receive().forEach(each -> each.hide().accept(0));
+            assertThat(fifo.receive()).isEmpty();
+
+            assertThat(fifo.client.listed("body", fifo.deadLetters("/messages")))
+                    .hasSize(2);
+            assertThat(fifo.client.listed("body", fifo.deadLetters("/message-groups/batch?messageGroup=Ada")))
+                    .containsExactly("a1");
+        }
     }
 }

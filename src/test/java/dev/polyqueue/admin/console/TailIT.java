@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -89,6 +90,45 @@ class TailIT {
         assertThat(client.request("GET", "/_polyqueue/tail?queu=orders", Map.of())
                         .statusCode())
                 .isEqualTo(400);
+    }
+
+    @Test
+    void numbersFromAnotherRunAreIgnoredHoweverLowTheyAre() {
+        client.send(client.createQueue("orders"), "first");
+        JsonNode page = client.read("/tail?show=events");
+        String later = "/tail?show=events&after=" + page.get("cursor");
+
+        JsonNode restarted = client.read(later + "&run=earlier");
+        JsonNode continued = client.read(later + "&run=" + page.get("run").stringValue());
+
+        assertThat(restarted.get("restarted").booleanValue()).isTrue();
+        assertThat(names(restarted)).containsExactly("sent");
+        assertThat(continued.get("restarted").booleanValue()).isFalse();
+        assertThat(names(continued)).isEmpty();
+        assertThat(client.read(later).get("restarted").booleanValue()).isFalse();
+        assertThat(client.read(later + "000000").get("restarted").booleanValue())
+                .as("a link to a number that is yet to come")
+                .isTrue();
+    }
+
+    @Test
+    void aSearchFindsTheErrorsOfEventsAndRequestsUnlessItIsForMessages() {
+        try (Receiver endpoint = new Receiver().answering(500)) {
+            client.declare("mns: {topics: [{name: news, subscriptions: [{name: web, Endpoint: '%s'}]}]}"
+                    .formatted(endpoint.url()));
+            client.sendJson(
+                    "POST", "/_polyqueue/topics/news/messages?api=MNS&account=" + client.account, "{\"body\":\"hi\"}");
+            await().until(() -> names(client.read("/tail")).contains("pushFailed"));
+            client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of());
+        }
+        assertThatThrownBy(() -> client.urlOf("order")).isInstanceOf(QueueDoesNotExistException.class);
+        awaitLast("GetQueueUrl");
+
+        assertThat(names(client.read("/tail?search=Status+500"))).containsOnly("pushFailed");
+        assertThat(names(client.read("/tail?show=requests&search=400+"))).containsExactly("GetQueueUrl");
+        assertThat(names(client.read("/tail?search=status+500&searchIn=messages")))
+                .isEmpty();
+        assertThat(names(client.read("/tail?search=hi&searchIn=messages"))).contains("published");
     }
 
     @Test

@@ -85,7 +85,7 @@ class TopicsBrowserIT {
         await().untilAsserted(() -> assertThat(pages.texts(".publish .happening"))
                 .satisfiesExactlyInAnyOrder(
                         outcome -> assertThat(outcome).isEqualTo("Delivered"),
-                        outcome -> assertThat(outcome).startsWith("Attempt failed")));
+                        outcome -> assertThat(outcome).matches("Attempt (\\d )?failed")));
 
         pages.seeText("connection refused");
         pages.picture("topic");
@@ -94,7 +94,7 @@ class TopicsBrowserIT {
         pages.see(By.xpath("//dt[.='Topic']/following-sibling::dd[1]/a")).click();
         pages.seeTexts(".address code", "acs:mns:cn-local:1234567890123456:/topics/" + name);
         pages.open("topics?search=" + client.account);
-        pages.seeText("Cannot deliver to to-web");
+        pages.seeText("Delivery to to-web last failed");
         pages.picture("topics");
         assertThat(json("GET", "/_polyqueue/queues/" + name, "").at("/visible").intValue())
                 .isEqualTo(1);

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
 import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,5 +150,62 @@ class TrueStatementsBrowserIT {
                 """);
 
         assertThat(command).asString().contains("--region '$(echo RAN)'\\''s' --endpoint-url");
+    }
+
+    @Test
+    void aPublishShowsEachEndpointsAttemptsAndTheDiagramBlamesNoHealthyQueue() {
+        CompletableFuture<Integer> firstStatus = new CompletableFuture<>();
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        try (Receiver web = new Receiver().answering(_ -> isFirst.getAndSet(false) ? firstStatus.join() : 204)) {
+            client.declare("""
+                    mns:
+                      queues: [{name: small, MaximumMessageSize: 1024}]
+                      topics:
+                        - name: news
+                          MaximumMessageSize: 1024
+                          subscriptions:
+                            - {name: web, Endpoint: '%s', NotifyStrategy: EXPONENTIAL_DECAY_RETRY}
+                            - {name: small, Endpoint: "acs:mns:cn-local:1234567890123456:queues/small"}
+                    """.formatted(web.url()));
+            pages.open("topics?account=" + client.account);
+            pages.see(By.linkText("news")).click();
+            pages.press("Publish message");
+            pages.fill("Body", "x".repeat(1_000));
+            pages.press("Publish");
+
+            pages.see(By.xpath("//li[span[.='No answer yet'] and div[.='web']]"));
+            firstStatus.complete(500);
+            pages.seeText("on attempt 2");
+            assertThat(pages.texts(".publish .happening"))
+                    .contains("Delivered on attempt 2")
+                    .doesNotContain("No answer yet");
+            pages.picture("publish-retried");
+
+            pages.open("tail?value=status+500&account=" + client.account);
+            pages.seeTexts(".reasons mark", "status 500");
+            pages.open("tail?show=events&account=" + client.account);
+            pages.seeText("on attempt 2");
+            pages.picture("tail-retried");
+
+            pages.open("diagram?account=" + client.account);
+            pages.seeText("From news to small, ");
+            assertThat(pages.texts(".node.alarming")).isEmpty();
+            pages.picture("diagram-refusal");
+        } finally {
+            firstStatus.complete(500);
+            client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of());
+        }
+    }
+
+    @Test
+    void theAttemptOfAMessageThatWasDeletedAtOnceDoesNotLookFailed() {
+        client.declare("sqs: {queues: [{name: orders, archive: 1d}]}");
+        client.passThrough(client.urlOf("orders"), "quick");
+
+        pages.open(client.pathOf("orders") + "?state=archived");
+        pages.see(By.linkText("quick")).click();
+
+        pages.seeTexts(".attempts li > div", "Receive 1 by 127.0.0.1", "Deleted");
+        pages.picture("attempt-deleted");
     }
 }

@@ -1,18 +1,23 @@
 package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.admin.console.ArchivingQueue.Kind;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -306,5 +311,87 @@ class TruthfulAnswersIT {
                         .body())
                 .contains("can go back only to real time")
                 .doesNotContain("DELETE");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyAnAttemptWhoseTimeoutRanOutHasTimedOut(Kind kind) {
+        try (ArchivingQueue queue = new ArchivingQueue(kind)) {
+            queue.send("order");
+            queue.receive().getFirst().hide().accept(20);
+            assertThat(timedOut(queue, "")).containsExactly("false");
+            queue.advance("21s");
+            assertThat(timedOut(queue, "")).containsExactly("true");
+
+            queue.consume();
+            queue.advance("20m");
+
+            assertThat(timedOut(queue, "?state=archived")).containsExactly("true", "false");
+        }
+    }
+
+    private static List<String> timedOut(ArchivingQueue queue, String query) {
+        String key = queue.client.listed("key", queue.path("/messages" + query)).getFirst();
+        return queue.client.get(queue.path("/messages/" + key)).findValuesAsString("timedOut");
+    }
+
+    @Test
+    void aPublishedMessageAwaitsAnEndpointUntilItAnswers() {
+        CompletableFuture<Integer> status = new CompletableFuture<>();
+        try (Receiver slow = new Receiver().answering(_ -> status.join())) {
+            client.declare("""
+                    mns:
+                      topics:
+                        - name: news
+                          subscriptions:
+                            - {name: slow, Endpoint: '%1$s'}
+                            - {name: choosy, Endpoint: '%1$s', FilterTag: other}""".formatted(slow.url()));
+            String published = client.sendJson(
+                            "POST", "/_polyqueue/topics/news/messages?account=" + client.account, "{\"body\":\"a\"}")
+                    .body();
+            String past = "/tail/message?id="
+                    + JsonMapper.shared().readTree(published).get("id").stringValue();
+
+            JsonNode awaiting = client.read(past).path("awaiting");
+            status.complete(204);
+
+            assertThat(awaiting).map(JsonNode::stringValue).containsExactly("slow");
+            await().until(() -> client.read(past).findValuesAsString("type").contains("pushed"));
+            assertThat(client.read(past).get("awaiting")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sns,sqs,'Protocol: sqs, Endpoint: \"arn:aws:sqs:us-east-1:000000000000:late\"'",
+        "mns,mns,'name: late, Endpoint: \"acs:mns:cn-local:1234567890123456:queues/late\"'"
+    })
+    void aMissingQueuesFailureEndsWhenTheQueueIsCreated(String topics, String queues, String subscription) {
+        client.declare("%s: {topics: [{name: news, subscriptions: [{%s}]}]}".formatted(topics, subscription));
+        client.sendJson("POST", "/_polyqueue/topics/news/messages?account=" + client.account, "{\"body\":\"a\"}");
+        await().until(() -> client.read("/topics").at("/topics/0/failing").size() == 1);
+
+        client.declare(queues + ": {queues: [{name: late}]}");
+
+        assertThat(client.read("/diagram").findValues("failure")).isEmpty();
+        assertThat(client.read("/topics/news").findValues("failure")).isEmpty();
+        assertThat(client.read("/topics").at("/topics/0/failing")).isEmpty();
+    }
+
+    @Test
+    void aQueuesRefusalHasItsTimeAndEndsWhenTheQueueChanges() {
+        client.declare("""
+                sqs: {queues: [{name: small, MaximumMessageSize: 1024}]}
+                sns: {topics: [{name: news, subscriptions: [{queue: small}]}]}""");
+        String large = "{\"body\":\"%s\"}".formatted("x".repeat(2_000));
+        client.sendJson("POST", "/_polyqueue/topics/news/messages?account=" + client.account, large);
+
+        JsonNode edge = await().until(() -> client.read("/diagram").at("/edges/0"), each -> each.has("failure"));
+        assertThat(edge.has("failedSecondsAgo")).isTrue();
+        assertThat(client.read("/topics").at("/topics/0").has("failedSecondsAgo"))
+                .isTrue();
+
+        client.change("PATCH", "/small", "{'MaximumMessageSize':'8192'}");
+        assertThat(client.read("/diagram").findValues("failure")).isEmpty();
     }
 }

@@ -3,6 +3,8 @@ package dev.polyqueue.admin.console.diagram;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.delivery.PushFailureTracker;
+import dev.polyqueue.admin.console.function.FailureView;
 import dev.polyqueue.admin.console.function.FunctionCatalog;
 import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.queue.QueueCountCache;
@@ -22,6 +24,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
@@ -29,6 +32,7 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.transaction.DefinitionLimit;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +53,11 @@ class DiagramService {
     private final QueueCountCache counts;
     private final TopicService topics;
     private final TopicApiRegistry topicApis;
+    private final PushFailureTracker failures;
     private final FunctionCatalog functions;
     private final DefinitionLimit limit;
     private final ApiRegistry apis;
+    private final ClockRegistry clocks;
 
     DiagramService(
             QueueCatalog catalog,
@@ -59,17 +65,21 @@ class DiagramService {
             QueueCountCache counts,
             TopicService topics,
             TopicApiRegistry topicApis,
+            PushFailureTracker failures,
             FunctionCatalog functions,
             DefinitionLimit limit,
-            ApiRegistry apis) {
+            ApiRegistry apis,
+            ClockRegistry clocks) {
         this.catalog = catalog;
         this.queues = queues;
         this.counts = counts;
         this.topics = topics;
         this.topicApis = topicApis;
+        this.failures = failures;
         this.functions = functions;
         this.limit = limit;
         this.apis = apis;
+        this.clocks = clocks;
     }
 
     Diagram diagram(String search, @Nullable String account) {
@@ -147,7 +157,14 @@ class DiagramService {
         String target = add(
                 graph,
                 DiagramNode.ofFunction(id(mapping.function()), view.function(), mapping.queue(), view.endpoint()));
-        graph.addEdge(DiagramEdge.mapping(id(mapping.queue()), target, view));
+        DiagramEdge edge = DiagramEdge.mapping(id(mapping.queue()), target, view);
+        FailureView failure = view.failure();
+        if (failure != null && !failure.recovered()) {
+            Instant now = Instant.ofEpochMilli(clocks.now(mapping.queue().account()));
+            edge = edge.withFailure(
+                    failure.reason(), Duration.between(failure.time(), now).toSeconds());
+        }
+        graph.addEdge(edge);
     }
 
     /** @param waiting the number of undelivered messages, by topic ID */
@@ -167,11 +184,13 @@ class DiagramService {
         SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
         QueueKey queue = topic.queueOf(subscription);
         String endpointId = topicId + "/" + subscription.id();
-        String failure = topicApis
-                .latestFailure(topic, subscription)
-                .map(Failure::reason)
-                .orElse(described.note());
-        Function<String, DiagramEdge> edge = to -> DiagramEdge.subscription(topicId, to, described.filter(), failure);
+        Failure failure = failures.latestFailure(topic, subscription).orElse(null);
+        Function<String, DiagramEdge> edge = to -> {
+            DiagramEdge plain = DiagramEdge.subscription(topicId, to, described.filter(), described.note());
+            return failure == null
+                    ? plain
+                    : plain.withFailure(failure.reason(), failure.age().toSeconds());
+        };
         if (queue == null) {
             graph.addEdge(edge.apply(add(graph, subscriber(endpointId, topic, described.endpoint()))));
         } else {
@@ -189,7 +208,7 @@ class DiagramService {
             graph.addEdge(edge.apply(id(queue)));
         } else {
             String missing = add(graph, DiagramNode.ofMissingQueue("missing/" + id(queue), queue));
-            graph.addEdge(edge.apply(missing).withFailure("The queue does not exist, so it gets no messages"));
+            graph.addEdge(edge.apply(missing).withFailure("The queue does not exist, so it gets no messages", null));
         }
     }
 

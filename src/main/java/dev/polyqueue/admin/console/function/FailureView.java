@@ -9,4 +9,4 @@ import java.time.Instant;
  * @param time the time on the account's clock
  * @param recovered whether a whole batch has succeeded since the failure
  */
-record FailureView(String reason, Instant time, boolean recovered) {}
+public record FailureView(String reason, Instant time, boolean recovered) {}

@@ -33,10 +33,4 @@ public record MappingView(
         List<String> filters,
         @Nullable Integer maximumConcurrency,
         @Nullable String note,
-        @Nullable FailureView failure) {
-
-    /** Why it does not work at present; null if it does, or if it is disabled. */
-    public @Nullable String problem() {
-        return failure == null || failure.recovered() ? note : failure.reason();
-    }
-}
+        @Nullable FailureView failure) {}

@@ -2,9 +2,10 @@ package dev.polyqueue.admin.console.message;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.polyqueue.engine.message.Attempts;
 import dev.polyqueue.engine.message.DeliveryAttempt;
 import dev.polyqueue.engine.message.DeliveryAttempt.Late;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumer the key's name, or else the client's address; or the trigger's function, or the topic's subscription.
  *     Absent if unknown
  * @param until when its visibility timeout ends or ended, after all changes; absent if unknown
+ * @param timedOut whether that timeout ran out, rather than being ended by a release or by the message's leaving
  * @param end {@code released} or {@code timeoutChanged}: a consumer's last visibility change. {@code undelivered}: the
  *     server released the message, because its response was cut off. {@code releasedInConsole}: an operator released
  *     it. {@code pushFailed}: a topic gave up. Absent if none of these happened
@@ -33,6 +35,7 @@ record AttemptView(
         Instant received,
         @Nullable String consumer,
         @Nullable Instant until,
+        boolean timedOut,
         @Nullable AttemptEnd end,
         @Nullable Instant changed,
         @Nullable Instant lateDelete,
@@ -53,19 +56,22 @@ record AttemptView(
         PUSH_FAILED
     }
 
-    static List<AttemptView> of(Attempts attempts) {
-        List<DeliveryAttempt> entries = attempts.entries();
+    /** @param now the time on the account's clock */
+    static List<AttemptView> of(FoundMessage found, long now) {
+        List<DeliveryAttempt> entries = found.message().attempts().entries();
+        long presentUntil = found.position() instanceof Archived archived ? archived.finishedAt() : now;
         List<AttemptView> views = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             if (!entries.get(i).isMove()) {
-                boolean moves = i + 1 < entries.size() && entries.get(i + 1).isMove();
-                views.add(of(entries.get(i), moves ? entries.get(i + 1) : null));
+                DeliveryAttempt next = i + 1 < entries.size() ? entries.get(i + 1) : null;
+                long overBy = next == null ? presentUntil : next.receivedAt();
+                views.add(of(entries.get(i), overBy, next != null && next.isMove() ? next : null));
             }
         }
         return views;
     }
 
-    private static AttemptView of(DeliveryAttempt attempt, @Nullable DeliveryAttempt move) {
+    private static AttemptView of(DeliveryAttempt attempt, long overBy, @Nullable DeliveryAttempt move) {
         AttemptEnd end = switch (attempt.end()) {
             case NONE, DEAD_LETTERED -> null;
             case RELEASED -> AttemptEnd.RELEASED;
@@ -81,6 +87,7 @@ record AttemptView(
                 Instant.ofEpochMilli(attempt.receivedAt()),
                 attempt.consumer().isEmpty() ? null : attempt.consumer(),
                 hasTimeout ? Instant.ofEpochMilli(attempt.hiddenUntil()) : null,
+                hasTimeout && (end == null || end == AttemptEnd.TIMEOUT_CHANGED) && attempt.hiddenUntil() <= overBy,
                 end,
                 end == null ? null : Instant.ofEpochMilli(attempt.changedAt()),
                 late != null && late.deletes() ? Instant.ofEpochMilli(late.at()) : null,

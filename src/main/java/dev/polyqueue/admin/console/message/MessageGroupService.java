@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -27,6 +28,9 @@ import org.springframework.stereotype.Service;
 @Service
 @ConditionalOnConsole
 class MessageGroupService {
+
+    /** The most messages that one receive gets from a FIFO queue, namely in OCI Queue. */
+    private static final int MAX_BATCH = 20;
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
@@ -48,14 +52,34 @@ class MessageGroupService {
             MessageGroupSort order,
             long after,
             int limit) {
+        Queue queue = fifoQueue(reference);
+        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
+        MessageGroups found = search.groups(queue, chosen, text.strip(), blocked, order.order(), after, limit);
+        return page(queue, chosen, found, limit);
+    }
+
+    MessageBatch batch(QueueReference reference, @Nullable String group, String name) {
+        Queue queue = fifoQueue(reference);
+        SearchCriteria inGroup = ConsoleMessageFilter.of(Map.of("messageGroup", name), apis.of(queue))
+                .criteria();
+        List<FoundMessage> front = search.next(queue, catalog.consumerGroup(queue, group), inGroup, null, MAX_BATCH)
+                .messages();
+        long now = clocks.now(queue.account());
+        Stream<FoundMessage> received = front.stream()
+                .skip(1)
+                .filter(found -> found.message().attempts().latest().isPresent());
+        return new MessageBatch(Stream.concat(front.stream().limit(1), received)
+                .map(found -> view(queue, found, now))
+                .toList());
+    }
+
+    private Queue fifoQueue(QueueReference reference) {
         Queue queue = catalog.find(reference);
         if (!queue.isFifo()) {
             throw new InvalidRequestException(
                     apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
         }
-        ConsumerGroup chosen = catalog.consumerGroup(queue, group);
-        MessageGroups found = search.groups(queue, chosen, text.strip(), blocked, order.order(), after, limit);
-        return page(queue, chosen, found, limit);
+        return queue;
     }
 
     private MessageGroupPage page(Queue queue, ConsumerGroup chosen, MessageGroups found, int limit) {

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.constraints.NotEmpty;
 import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -46,5 +47,20 @@ class MessageGroupsController {
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = 500) int limit) {
         return () -> groups.list(reference, group, text, blocked, order, after, limit);
+    }
+
+    /**
+     * Lists a message group's next message, and those behind it that consumers have received too. A consumer that
+     * retries them holds them only part of the time, so it does not matter whether they are in flight.
+     *
+     * @param messageGroup the name of the message group or channel
+     * @param group an OCI queue's dead-letter group
+     */
+    @GetMapping("/batch")
+    Callable<MessageBatch> showMessageGroupBatch(
+            QueueReference reference,
+            @RequestParam @NotEmpty String messageGroup,
+            @RequestParam(required = false) @Nullable String group) {
+        return () -> groups.batch(reference, group, messageGroup);
     }
 }

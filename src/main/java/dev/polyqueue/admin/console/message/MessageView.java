@@ -166,13 +166,13 @@ public record MessageView(
                 null,
                 null,
                 null,
-                attemptsIfAny(found.message()),
+                attemptsIfAny(found, now),
                 null,
                 cause);
     }
 
-    private static @Nullable List<AttemptView> attemptsIfAny(Message message) {
-        List<AttemptView> attempts = AttemptView.of(message.attempts());
+    private static @Nullable List<AttemptView> attemptsIfAny(FoundMessage found, long now) {
+        List<AttemptView> attempts = AttemptView.of(found, now);
         return attempts.isEmpty() ? null : attempts;
     }
 
@@ -198,7 +198,7 @@ public record MessageView(
                 deduplicationId(message),
                 attributes(message.attributes()),
                 systemAttributes(message.attributes()),
-                AttemptView.of(message.attempts()),
+                AttemptView.of(found, now),
                 withoutMessage(history),
                 cause);
     }
@@ -224,7 +224,7 @@ public record MessageView(
                 deduplicationId,
                 attributes(message.attributes()),
                 systemAttributes(message.attributes()),
-                attemptsIfAny(message),
+                attemptsIfAny(found, now),
                 null,
                 DeadLetterCause.of(message, group).orElse(null));
     }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param decodedBody the decoded content, if the body is Base64 or an envelope
  * @param attributes the attributes by name; binary values are in Base64
  * @param history its latest events in all queues, at most 500
+ * @param awaiting the subscriptions that selected it, and whose first attempt has not ended on this server. They are
+ *     named as in the events' {@code subscriptionName}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record PastMessage(
@@ -20,4 +22,5 @@ record PastMessage(
         @Nullable String decodedBody,
         @Nullable String messageGroup,
         @Nullable Map<String, String> attributes,
-        List<EventView> history) {}
+        List<EventView> history,
+        List<String> awaiting) {}

@@ -31,7 +31,8 @@ class TailController {
      *
      * <p>{@code show} is {@code all}, {@code events}, {@code requests}, {@code problems} or {@code departures} (events
      * in which a message left a queue or was published). {@code queue} is a queue or topic name. {@code search} is a
-     * message ID, or text to find in the decoded body, the action or the error. You can also filter by {@code api},
+     * message ID, or text to find in the decoded body, the action, the error or an event's reason. With
+     * {@code searchIn=messages}, it covers only IDs and bodies. You can also filter by {@code api},
      * {@code type}, {@code region}, {@code consumerGroup}, {@code messageGroup}, {@code body.<path>} and
      * {@code attribute.<name>}, or by a condition on either in {@code where}. {@code field=customer.id,total} returns
      * the values of up to 10 fields.
@@ -39,6 +40,7 @@ class TailController {
      * @param account an account, or {@code default} for the default accounts. Default: all accounts
      * @param after return only entries with a higher {@code number}
      * @param before return only entries with a lower {@code number}
+     * @param run the {@code run} of the response that {@code after} or {@code before} came from
      * @param order whether to start with the newest or the oldest entries
      * @param limit the maximum number of entries in the response
      */
@@ -48,9 +50,10 @@ class TailController {
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(required = false) @Nullable Long before,
+            @RequestParam(required = false) @Nullable String run,
             @RequestParam(defaultValue = "newest") TailOrder order,
             @RequestParam(defaultValue = "200") @Range(min = 1, max = 500) int limit) {
-        return () -> tail.list(parameters, account, after, before, order, limit);
+        return () -> tail.list(parameters, account, new TailService.Span(after, before, run), order, limit);
     }
 
     /**

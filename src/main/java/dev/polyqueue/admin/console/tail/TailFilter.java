@@ -37,7 +37,8 @@ record TailFilter(
 
     private static final String FIELD = "body.";
     private static final String ATTRIBUTE = "attribute.";
-    private static final Set<String> OTHER_PARAMETERS = Set.of("account", "after", "before", "order", "limit", "field");
+    private static final Set<String> OTHER_PARAMETERS =
+            Set.of("account", "after", "before", "run", "order", "limit", "field", "searchIn");
     private static final Set<String> PROBLEMS = Set.of(
             "dropped",
             "deadLettered",
@@ -64,15 +65,20 @@ record TailFilter(
                 null,
                 ConsoleMessageFilter.fields(parameters.getOrDefault("field", "")),
                 !"problems".equals(parameters.get("show")));
+        boolean onlyMessages = switch (parameters.getOrDefault("searchIn", "all")) {
+            case "all" -> false;
+            case "messages" -> true;
+            default -> throw new InvalidRequestException("searchIn must be all or messages");
+        };
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             if (!OTHER_PARAMETERS.contains(parameter.getKey())) {
-                filter = filter.and(parameter.getKey(), parameter.getValue());
+                filter = filter.and(parameter.getKey(), parameter.getValue(), onlyMessages);
             }
         }
         return filter;
     }
 
-    private TailFilter and(String name, String value) {
+    private TailFilter and(String name, String value, boolean onlyMessages) {
         if (Condition.isParameter(name)) {
             return meeting(Condition.parse(value));
         }
@@ -86,7 +92,7 @@ record TailFilter(
         }
         return switch (name) {
             case "show" -> showing(value);
-            case "search" -> containing(value.strip());
+            case "search" -> containing(value.strip(), onlyMessages);
             case "queue" ->
                 and(
                         event -> Arrays.asList(event.queue(), event.queueKey(), event.topic())
@@ -135,15 +141,27 @@ record TailFilter(
         };
     }
 
-    private TailFilter containing(String text) {
+    private TailFilter containing(String text, boolean onlyMessages) {
         TextSearch search = TextSearch.ignoringCase(text);
         String part = text.toLowerCase(Locale.ROOT);
-        return and(
-                        event -> text.equals(event.messageId()) || search.isIn(body(event)),
-                        request -> Stream.of(request.action(), request.error(), request.errorMessage(), request.fault())
-                                .anyMatch(each -> each != null
-                                        && each.toLowerCase(Locale.ROOT).contains(part)))
-                .searching(search);
+        Predicate<@Nullable String> has =
+                each -> each != null && each.toLowerCase(Locale.ROOT).contains(part);
+        Predicate<EventView> inMessage = event -> text.equals(event.messageId()) || search.isIn(body(event));
+        TailFilter found = onlyMessages
+                ? onlyEvents(inMessage)
+                : and(
+                        inMessage.or(event -> has.test(event.reason())),
+                        request -> Stream.of(
+                                        request.action(), failure(request), request.errorMessage(), request.fault())
+                                .anyMatch(has));
+        return found.searching(search);
+    }
+
+    /** As the console shows it, such as "400 QueueDoesNotExist"; null unless the request has failed. */
+    private static @Nullable String failure(RequestView request) {
+        return request.outcome() == Outcome.FAILED
+                ? request.status() + " " + Objects.toString(request.error(), "")
+                : request.error();
     }
 
     private TailFilter and(Predicate<EventView> event, Predicate<RequestView> request) {

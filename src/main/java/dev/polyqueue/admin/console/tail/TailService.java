@@ -4,6 +4,7 @@ import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.admin.testtools.history.MessageHistory.NumberedEvent;
+import dev.polyqueue.admin.testtools.history.MessageHistory.Story;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiRegistry;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ class TailService {
     private final ObjectProvider<MessageHistory> history;
     private final ObjectProvider<RequestJournal> journal;
     private final ApiRegistry apis;
+    private final String run = UUID.randomUUID().toString();
 
     TailService(ObjectProvider<MessageHistory> history, ObjectProvider<RequestJournal> journal, ApiRegistry apis) {
         this.history = history;
@@ -45,18 +48,21 @@ class TailService {
         this.apis = apis;
     }
 
-    TailPage list(
-            Map<String, String> parameters,
-            @Nullable String account,
-            long after,
-            @Nullable Long before,
-            TailOrder order,
-            int limit) {
+    /**
+     * The entries between two numbers.
+     *
+     * @param run null if unknown, as in a link. Only a number that is yet to come then shows that it is another run's
+     */
+    record Span(long after, @Nullable Long before, @Nullable String run) {}
+
+    TailPage list(Map<String, String> parameters, @Nullable String account, Span span, TailOrder order, int limit) {
         TailFilter filter = TailFilter.of(parameters);
         Set<String> accounts = AccountFilter.of(account, apis).names();
         MessageHistory events = history();
         long cursor = events.lastNumber(); // first, so that nothing up to it is missing from the lists
-        long until = before == null ? cursor : Math.min(cursor, before - 1);
+        boolean restarted = span.run() == null ? span.after() > cursor : !run.equals(span.run());
+        long after = restarted ? 0 : span.after();
+        long until = restarted || span.before() == null ? cursor : Math.min(cursor, span.before() - 1);
         Scan scan = new Scan(filter, until, order == TailOrder.NEWEST, limit);
         List<RequestView> requests = journal.getObject().after(after, accounts);
         List<NumberedEvent> latest = filter.hasEvents() ? events.after(after, accounts, LATEST) : List.of();
@@ -67,7 +73,7 @@ class TailService {
         }
         boolean forgotten = filter.hasEvents() && events.isIncomplete(after, accounts)
                 || filter.hasRequests() && journal.getObject().isIncomplete(after, accounts);
-        return new TailPage(selection.entries(), cursor, selection.last(), forgotten);
+        return new TailPage(selection.entries(), cursor, selection.last(), forgotten, run, restarted);
     }
 
     /**
@@ -121,14 +127,15 @@ class TailService {
     }
 
     PastMessage pastMessage(String id, String account) {
-        List<EventView> events = apis.all().stream()
+        Story story = apis.all().stream()
                 .map(api -> api.owner(account, null).id())
                 .distinct()
-                .flatMap(owner -> history().of(owner, id, MAX_MESSAGE_EVENTS).stream())
-                .toList();
-        if (events.isEmpty()) {
-            throw InvalidRequestException.notFound("Message " + id + " is no longer in the server's history");
-        }
+                .map(owner -> history().of(owner, id, MAX_MESSAGE_EVENTS))
+                .filter(found -> !found.events().isEmpty())
+                .findFirst()
+                .orElseThrow(() ->
+                        InvalidRequestException.notFound("Message " + id + " is no longer in the server's history"));
+        List<EventView> events = story.events();
         EventView content = events.stream()
                 .filter(event -> event.body() != null)
                 .findFirst()
@@ -138,7 +145,8 @@ class TailService {
                 content.decodedBody(),
                 content.messageGroup(),
                 content.attributes(),
-                events.stream().map(EventView::withoutMessage).toList());
+                events.stream().map(EventView::withoutMessage).toList(),
+                story.awaiting());
     }
 
     private MessageHistory history() {

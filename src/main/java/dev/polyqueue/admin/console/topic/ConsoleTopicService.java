@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.topic;
 
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.delivery.DeliveryCounter;
+import dev.polyqueue.admin.console.delivery.PushFailureTracker;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.SubscriptionDescription;
@@ -23,6 +24,8 @@ import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +48,7 @@ class ConsoleTopicService {
     private final TopicService topics;
     private final QueueService queues;
     private final TopicApiRegistry topicApis;
+    private final PushFailureTracker failures;
     private final DeliveryCounter deliveries;
     private final ClockRegistry clocks;
     private final ApiRegistry apis;
@@ -54,6 +58,7 @@ class ConsoleTopicService {
             TopicService topics,
             QueueService queues,
             TopicApiRegistry topicApis,
+            PushFailureTracker failures,
             DeliveryCounter deliveries,
             ClockRegistry clocks,
             ApiRegistry apis,
@@ -61,6 +66,7 @@ class ConsoleTopicService {
         this.topics = topics;
         this.queues = queues;
         this.topicApis = topicApis;
+        this.failures = failures;
         this.deliveries = deliveries;
         this.clocks = clocks;
         this.apis = apis;
@@ -78,6 +84,14 @@ class ConsoleTopicService {
     private TopicView view(Topic topic, long waiting) {
         TopicAdminAdapter adapter = topicApis.of(topic);
         List<Subscription> subscriptions = adapter.subscriptions(topic);
+        List<String> failing = new ArrayList<>();
+        List<Long> ages = new ArrayList<>();
+        for (Subscription subscription : subscriptions) {
+            failures.latestFailure(topic, subscription).ifPresent(failure -> {
+                failing.add(adapter.describe(topic, subscription).label());
+                ages.add(failure.age().toSeconds());
+            });
+        }
         return new TopicView(
                 adapter.api().name(),
                 topic.key().account(),
@@ -86,12 +100,8 @@ class ConsoleTopicService {
                 subscriptions.size(),
                 waiting,
                 deliveries.unmatched(topic),
-                subscriptions.stream()
-                        .filter(subscription ->
-                                topicApis.latestFailure(topic, subscription).isPresent())
-                        .map(subscription ->
-                                adapter.describe(topic, subscription).label())
-                        .toList());
+                failing,
+                ages.stream().min(Comparator.naturalOrder()).orElse(null));
     }
 
     TopicDetails details(TopicReference reference) {
@@ -118,7 +128,7 @@ class ConsoleTopicService {
     }
 
     private SubscriptionView view(Topic topic, Subscription subscription, @Nullable WaitingPushes waiting) {
-        Failure failure = topicApis.latestFailure(topic, subscription).orElse(null);
+        Failure failure = failures.latestFailure(topic, subscription).orElse(null);
         SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
         LinkedQueue queue = linked(topic.queueOf(subscription));
         boolean isQueueMissing = queue != null && !queue.exists();

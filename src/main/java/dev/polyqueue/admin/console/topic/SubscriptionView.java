@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param waiting how many messages are waiting for delivery, counted up to 10,000
  * @param failures the highest number of failed attempts among them
  * @param nextAttempt when the next delivery attempt is due; absent if no messages are waiting
- * @param failure why the latest push from this server failed; absent if it succeeded
+ * @param failure why the latest push from this server failed; absent if it succeeded, or if the queue has been
+ *     created or changed since
  * @param failedSecondsAgo how long ago that push failed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -3,15 +3,11 @@ package dev.polyqueue.admin.console.topic;
 import dev.polyqueue.api.TopicAdminAdapter;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.topic.PushSender;
-import dev.polyqueue.engine.topic.PushSender.Failure;
-import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -21,11 +17,9 @@ import org.springframework.stereotype.Component;
 public class TopicApiRegistry {
 
     private final Map<Api, TopicAdminAdapter> actions;
-    private final Map<Provider, PushSender> senders;
 
-    TopicApiRegistry(List<TopicAdminAdapter> actions, List<PushSender> senders) {
+    TopicApiRegistry(List<TopicAdminAdapter> actions) {
         this.actions = actions.stream().collect(Collectors.toMap(TopicAdminAdapter::api, each -> each));
-        this.senders = senders.stream().collect(Collectors.toMap(PushSender::provider, each -> each));
     }
 
     TopicAdminAdapter of(Provider provider) {
@@ -34,10 +28,5 @@ public class TopicApiRegistry {
 
     public TopicAdminAdapter of(Topic topic) {
         return of(topic.key().provider());
-    }
-
-    /** Why the latest push from this server failed; empty if it succeeded. */
-    public Optional<Failure> latestFailure(Topic topic, Subscription subscription) {
-        return Objects.requireNonNull(senders.get(topic.key().provider())).latestFailure(subscription);
     }
 }

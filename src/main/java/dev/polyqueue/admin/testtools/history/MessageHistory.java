@@ -184,13 +184,16 @@ public final class MessageHistory {
                 : accounts.stream().anyMatch(account -> history.isIncomplete(account, number));
     }
 
+    /** @param awaiting the readable names of the subscriptions that selected the message, and have no event yet */
+    public record Story(List<EventView> events, List<String> awaiting) {}
+
     /**
      * Returns a message's latest events, oldest first, including those under the IDs that it had before or got later.
      * Only the first event with a body includes it.
      *
      * @param messageId the ID as its API shows it
      */
-    public List<EventView> of(String account, String messageId, int limit) {
+    public Story of(String account, String messageId, int limit) {
         List<MessageEvent> all = history.read(Set.of(account), _ -> 0);
         List<MessageEvent> events = all.stream()
                 .filter(event -> messageId.equals(names.messageId(event)))
@@ -198,6 +201,13 @@ public final class MessageHistory {
                 .flatMap(event -> linked(
                         all, new MessageLinks(all, names), event.message().id()))
                 .toList();
-        return withOneBody(events.subList(Math.max(0, events.size() - limit), events.size()));
+        List<String> awaiting = MessageCopy.of(events).stream()
+                .filter(copy -> copy.last().type() == EventType.PUBLISHED)
+                .flatMap(copy -> copy.source() instanceof InTopic in
+                        ? in.subscriptions().stream().map(each -> names.name(in, each))
+                        : Stream.empty())
+                .limit(limit)
+                .toList();
+        return new Story(withOneBody(events.subList(Math.max(0, events.size() - limit), events.size())), awaiting);
     }
 }
