@@ -69,7 +69,7 @@ class TopicsBrowserIT {
         pages.seeText("The topic had no subscriptions");
         pages.press("Close");
 
-        subscribe("to-queue", "acs:mns:any:1:queues/" + name);
+        subscribe("to-queue", "acs:mns:cn-local:1234567890123456:queues/" + name);
         pages.see(By.linkText(name));
         subscribe("to-web", "nowhere");
         pages.seeText("nowhere");

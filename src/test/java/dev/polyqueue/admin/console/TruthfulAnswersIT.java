@@ -210,21 +210,48 @@ class TruthfulAnswersIT {
     @CsvSource({
         "1234567890123456,SendMessage,RequestThrottled,queue,later,account 1234567890123456 belongs to MNS",
         "oc1,SendMessage,AccessDenied,queue,later,account oc1 belongs to OCI",
-        ",PublishMessage,AccessDenied,topic,news,hits",
-        ",SendMessage,RequestThrottled,queue,work,hits",
+        ",PublishMessage,AccessDenied,topic,news,the topic news belongs to SNS",
+        ",SendMessage,RequestThrottled,queue,work,the queue work belongs to MNS",
+        ",PutMessages,TooManyRequests,queue,work,the queue work belongs to MNS",
+        ",PublishMessage,AccessDenied,topic,later,hits",
         ",SendMessage,AccessDenied,queue,'work ',Remove the spaces",
         ",SendMessage,AccessDenied,queue,work,hits",
         ",Publish,Throttled,topic,news,hits",
         ",CreateQueue,RequestThrottled,queue,work,hits",
         ",SendMessage,RequestThrottled,queue,later,hits"
     })
-    void aFaultMustSuitItsAccountAndMayPrecedeItsTarget(
+    void aFaultMustSuitTheApiOfItsAccountAndItsExistingTarget(
             @Nullable String account, String action, String error, String kind, String name, String expected) {
         client.declare("{mns: {queues: [{name: work}]}, sns: {topics: [{name: news}]}}");
         String path = "/_polyqueue/faults?account=" + (account == null ? client.account : account);
         String fault = "{\"action\":\"%s\",\"error\":\"%s\",\"%s\":\"%s\"}".formatted(action, error, kind, name);
 
         assertThat(client.sendJson("POST", path, fault).body()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ordered,is a FIFO queue", "channels,is a FIFO queue", "work,hits"})
+    void aFifoQueueOfAnyApiTakesNoDuplicateFault(String queue, String expected) {
+        client.declare("""
+                mns: {queues: [{name: work}, {name: ordered, QueueType: fifo}]}
+                oci: {compartmentId: shop, queues: [{displayName: channels, queueType: FIFO}]}""");
+        String fault = "{\"duplicate\":true,\"queue\":\"%s\"}".formatted(queue);
+
+        assertThat(client.sendJson("POST", "/_polyqueue/faults?account=" + client.account, fault)
+                        .body())
+                .contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cn-local:1,400", "cn-hangzhou:OWN,400", "cn-local:OWN,204", ":,204"})
+    void anMnsTopicTakesOnlyQueuesOfItsAccountAndRegion(String owner, int status) {
+        client.declare("mns: {queues: [{name: web}], topics: [{name: news}]}");
+        String path = "/_polyqueue/topics/news/subscriptions?api=MNS&account=" + client.account;
+        String body = "{\"name\": \"to-web\", \"Endpoint\": \"acs:mns:%s:queues/web\"}"
+                .formatted(owner.replace("OWN", client.account));
+
+        assertThat(client.sendJson("POST", path, body).statusCode()).isEqualTo(status);
+        assertThat(client.read("/topics/news").at("/subscriptions")).hasSize(status == 204 ? 1 : 0);
     }
 
     @Test

@@ -97,7 +97,7 @@ class FaultsController {
         SourceFilter target = finder.withPlainNames(accounts.names(), FaultChecker.target(request));
         Fault fault = request.withTarget(target.queue(), target.consumerGroup(), target.topic())
                 .toFault(accounts.names(), apis, history.lastNumber());
-        FaultReach.check(fault, accounts.names(), finder.providers(accounts.names(), target), apis);
+        FaultReach.check(fault, accounts.names(), finder.named(accounts.names(), target), apis);
         faults.add(fault);
         return FaultView.of(fault);
     }

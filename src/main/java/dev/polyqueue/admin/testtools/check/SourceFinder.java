@@ -79,13 +79,9 @@ final class SourceFinder {
         return lookUp(accounts, filter).sources();
     }
 
-    /** The providers that have the queue or topic that a filter names; empty if it names none. */
-    List<Provider> providers(Set<String> accounts, SourceFilter filter) {
-        return filter.name() == null
-                ? List.of()
-                : selected(existing(accounts, filter), filter.whole()).stream()
-                        .map(EventSource::provider)
-                        .toList();
+    /** The queues or topics that have a filter's name, in any API; empty if it names none. */
+    List<EventSource> named(Set<String> accounts, SourceFilter filter) {
+        return filter.name() == null ? List.of() : selected(existing(accounts, filter), filter.whole());
     }
 
     /** The results of {@link #resolve} and {@link #find}. */

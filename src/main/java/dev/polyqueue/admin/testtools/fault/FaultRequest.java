@@ -179,9 +179,14 @@ public record FaultRequest(
                     "duplicate and reorder apply to receives. Specify a subscribed queue instead of the topic");
         }
         if (effect.isForMessages() && queue != null && queue.endsWith(FIFO_SUFFIX)) {
-            throw new InvalidRequestException(
-                    queue + " is a FIFO queue, which never reorders or duplicates messages. Specify a different queue");
+            throw onFifoQueue(queue);
         }
+    }
+
+    /** The refusal of a duplicate or reorder fault on a FIFO queue. */
+    public static InvalidRequestException onFifoQueue(String queue) {
+        return new InvalidRequestException(
+                queue + " is a FIFO queue, which never reorders or duplicates messages. Specify a different queue");
     }
 
     private void checkError() {

@@ -86,7 +86,17 @@ class MnsTopicAdminAdapter implements TopicAdminAdapter {
         DeclaredSubscription subscription = new RequestDeclaration(body)
                 .read((value, problems) -> DeclaredSubscription.read(value, topic.key(), requests, problems));
         Subscription.Draft wanted = subscription.draft();
-        if (subscriptions.subscribe(topic.key(), wanted) == Creation.EXISTED) {
+        TopicKey key = topic.key();
+        // The SDKs make up an account and a region, but a person who types them means them
+        if (SubscribeRequest.namesOtherOwner(wanted.endpoint().address(), key)) {
+            throw new InvalidRequestException("An MNS topic delivers only to queues in its own account and region,"
+                    + " such as acs:mns:%s:%s:queues/%s"
+                            .formatted(
+                                    key.region(),
+                                    key.account(),
+                                    wanted.endpoint().queue()));
+        }
+        if (subscriptions.subscribe(key, wanted) == Creation.EXISTED) {
             throw InvalidRequestException.alreadyExists("subscription", wanted.name());
         }
     }

@@ -8,9 +8,11 @@ import dev.polyqueue.api.mns.push.NotifyContentFormat;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.topic.RetrySchedule;
 import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.push.HttpAddress;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +45,8 @@ public record SubscribeRequest(
      * Region and account are ignored: clients derive them from the server's address (contract section 1.2). The PHP
      * SDK's can include the port and the path.
      */
-    private static final Pattern QUEUE = Pattern.compile("acs:mns:[^:]*:.*:/?queues/([A-Za-z0-9][A-Za-z0-9-]*)");
+    private static final Pattern QUEUE =
+            Pattern.compile("acs:mns:(?<region>[^:]*):(?<account>.*):/?queues/(?<name>[A-Za-z0-9][A-Za-z0-9-]*)");
 
     /** MNS documents no limit. Web servers refuse much longer URLs. */
     private static final int MAX_ENDPOINT_CHARS = 4_096;
@@ -87,11 +90,19 @@ public record SubscribeRequest(
                 attributes().applyTo(DEFAULTS));
     }
 
+    /** Whether an endpoint is a queue's, and names another region or account than the topic's. */
+    public static boolean namesOtherOwner(String address, TopicKey topic) {
+        Matcher queue = QUEUE.matcher(address);
+        return queue.matches()
+                && !(List.of("", topic.region()).contains(queue.group("region"))
+                        && List.of("", topic.account()).contains(queue.group("account")));
+    }
+
     /** @throws MnsException if the 2015 API has no such kind of endpoint */
     public static Subscription.Endpoint parseEndpoint(String address) {
         Matcher queue = QUEUE.matcher(address);
         if (queue.matches()) {
-            return new Subscription.Endpoint(address, Names.checkQueue(queue.group(1)));
+            return new Subscription.Endpoint(address, Names.checkQueue(queue.group("name")));
         }
         if (HttpAddress.of(address).filter(url -> !url.hasUserInfo()).isPresent()
                 || NEVER_SENT.matcher(address).matches()) {
