@@ -5,8 +5,14 @@
 
 const LOOKUP_TIMEOUT_MILLIS = 5000;
 
+/** Swagger UI's dark mode leaves the tables of response headers and the label of the examples dark gray. */
+const DARK_MODE = '.dark-mode .swagger-ui :is(table.headers td, .examples-select__section-label) { color: #e4e6e6 }';
+
 /** Starts Swagger UI with Springdoc's configuration and our extensions. */
 function startSwaggerUi({ plugins, requestInterceptor = (request) => request, ...configuration }) {
+  const styles = new CSSStyleSheet(); // the content security policy forbids a style element
+  styles.replaceSync(DARK_MODE);
+  document.adoptedStyleSheets.push(styles);
   return SwaggerUIBundle({
     ...configuration,
     plugins: [...plugins, placeholderPlugin],

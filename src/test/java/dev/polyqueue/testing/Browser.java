@@ -44,7 +44,7 @@ public final class Browser implements AutoCloseable {
     private static final Deque<ChromeDriver> IDLE_RECORDING = new ConcurrentLinkedDeque<>();
 
     private static final String SERIOUS_FINDINGS = """
-            return axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => violations
+            return axe.run(arguments[0], { resultTypes: ['violations'], preload: false }).then(({ violations }) => violations
               .filter(({ impact, id }) => impact === 'serious' || impact === 'critical' || id === 'empty-table-header')
               .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html} ${failureSummary}`)));
             """;
@@ -162,6 +162,11 @@ public final class Browser implements AutoCloseable {
      * it is.
      */
     public void assertAccessible() {
+        assertAccessible("html");
+    }
+
+    /** Like {@link #assertAccessible()}, for the elements of a CSS selector. */
+    public void assertAccessible(String selector) {
         if (!Boolean.TRUE.equals(driver.executeScript("return 'axe' in window"))) {
             try {
                 driver.executeScript(new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8));
@@ -170,7 +175,7 @@ public final class Browser implements AutoCloseable {
             }
         }
         driver.executeScript(FINISH_TRANSITIONS);
-        assertThat(driver.executeScript(SERIOUS_FINDINGS))
+        assertThat(driver.executeScript(SERIOUS_FINDINGS, selector))
                 .as("what axe-core finds on %s", driver.getCurrentUrl())
                 .isEqualTo(List.of());
     }

@@ -172,6 +172,18 @@ class SwaggerUiBrowserIT {
         run(oci, operations(oci, "GetMessages", "UpdateMessages", "DeleteMessages"));
     }
 
+    @Test
+    void responseHeadersAreLegibleInDarkMode() throws IOException {
+        pick(ApiDocument.OCI_QUEUE);
+        browser.driver().executeScript("document.documentElement.classList.add('dark-mode')");
+        WebElement operation =
+                open(operations(ApiDocument.OCI_QUEUE, "CreateQueue").getFirst());
+
+        browser.show(operation.findElement(By.cssSelector("table.headers")));
+        browser.picture("swagger-dark");
+        browser.assertAccessible("table.headers, .examples-select");
+    }
+
     /** Executes the operations' first examples, and asserts that each succeeds. */
     private static void run(ApiDocument document, List<Operation> steps) {
         for (Operation step : steps) {
