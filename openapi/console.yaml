@@ -1646,6 +1646,18 @@ paths:
         schema:
           type: string
         example: id-of-a-selection
+      - name: ids
+        in: query
+        description: "Up to 500 message IDs, separated by commas, to find out which of them it lacks"
+        required: false
+        schema:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+          maxItems: 500
+          minItems: 0
       responses:
         "200":
           description: OK
@@ -3248,6 +3260,8 @@ paths:
         Requires the test tools. Includes entries from before an account was reset or deleted.
 
         `show` is `all`, `events`, `requests`, `problems` or `departures` (events in which a message left a queue or was published). `queue` is a queue or topic name. `search` is a message ID, or text to find in the decoded body, the action or the error. You can also filter by `api`, `type`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>`, or by a condition on either in `where`. `field=customer.id,total` returns the values of up to 10 fields.
+
+        `group` is an event's `groupKey`. `skippedBy` takes the same key, and lists a `skipped` event for each message that the group did not select.
       operationId: listTail
       parameters:
       - name: account
@@ -4052,6 +4066,12 @@ components:
         queueKey:
           type: string
           description: "Identifies the queue in console requests: its name, or the last part of its OCID"
+        parentQueue:
+          type: string
+          description: "In OCI, the queue's name if `queue` is a dead-letter queue that is named after its group"
+        groupKey:
+          type: string
+          description: "In OCI, identifies the consumer group or dead-letter group in console requests, even after it is renamed. Absent if the message was sent to more than one group"
         consumerGroup:
           type: string
           description: "In OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if the message was sent to more than one group"
@@ -5333,6 +5353,9 @@ components:
         queue:
           type: string
           description: The queue name
+        parentQueue:
+          type: string
+          description: The queue's name if `queue` is a dead-letter queue that is named after its consumer group
         key:
           type: string
           description: Identifies the queue in its account
@@ -5434,6 +5457,11 @@ components:
         failure:
           type: string
           description: Why the messages could not be selected; absent if there is no particular reason
+        lacking:
+          type: array
+          description: Those of the request's `ids` that it does not have; absent if the request has none
+          items:
+            type: string
       required:
       - id
       - selected

@@ -1335,6 +1335,12 @@ components:
         queueKey:
           type: string
           description: "Identifies the queue in console requests: its name, or the last part of its OCID"
+        parentQueue:
+          type: string
+          description: "In OCI, the queue's name if `queue` is a dead-letter queue that is named after its group"
+        groupKey:
+          type: string
+          description: "In OCI, identifies the consumer group or dead-letter group in console requests, even after it is renamed. Absent if the message was sent to more than one group"
         consumerGroup:
           type: string
           description: "In OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if the message was sent to more than one group"

@@ -1,3 +1,4 @@
+import { drafts } from './drafts.js';
 import { NO_ANSWER, pause } from './query.js';
 import { idleHeader, logIn, sessionHeaders } from './session.js';
 
@@ -11,6 +12,9 @@ const RETRY_AFTER = 1000;
 const TURNED_AWAY = [401, 403, 429];
 /** Well within the day for which the server keeps a key. */
 const KEY_LIFETIME = 12 * 3_600_000;
+
+/** Only a user with a draft stays to read this. */
+const LOGGED_OUT = 'You are logged out. To keep this screen, log in again in another tab';
 
 export const NO_OUTCOME = `${NO_ANSWER}, so it may or may not have made this change.`;
 
@@ -56,10 +60,13 @@ export async function exchange(address, { method = 'GET', timeout = undefined, .
     throw Object.assign(new Error(isRead ? NO_ANSWER : NO_OUTCOME, { cause }), { status: undefined });
   });
   if (status === 401) {
-    logIn();
+    setTimeout(() => drafts.size === 0 && logIn()); // by then, a refused form is a draft again
   }
   if (!ok) {
-    throw Object.assign(new Error(answer.detail), { status, code: answer.code });
+    throw Object.assign(new Error(answer.code === 'LoginRequired' ? LOGGED_OUT : answer.detail), {
+      status,
+      code: answer.code,
+    });
   }
   return answer;
 }

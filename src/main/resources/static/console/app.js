@@ -5,14 +5,14 @@ import { Action, ignoreSecondClick, PageNotices } from './change.js';
 import { ClockNotice } from './clock-notice.js';
 import { DiagramScreen } from './diagram.js';
 import { leaveDraft } from './dialog.js';
+import { drafts } from './drafts.js';
 import { tags } from './elements.js';
-import { drafts } from './form.js';
 import { moveByKeys, showShortcuts } from './keys.js';
 import { NewQueueScreen } from './new-queue.js';
 import { ONCE, Query } from './query.js';
 import { QueueScreen } from './queue.js';
 import { QueuesScreen } from './queues.js';
-import { address, current } from './route.js';
+import { address, current, DEFAULT_ACCOUNTS } from './route.js';
 import { SearchScreen } from './search-all.js';
 import { ServerScreen } from './server.js';
 import { logOut, returnAfterLogin } from './session.js';
@@ -60,7 +60,7 @@ class ErrorBoundary extends Component {
 }
 
 /** The part of a route that decides which forms are shown. */
-const place = ({ filters, ...path }) => JSON.stringify([path, filters.view]);
+const place = ({ filters, ...path }) => JSON.stringify([path, filters.view, filters.group]);
 
 class App extends Component {
   state = { route: current() };
@@ -95,8 +95,8 @@ class App extends Component {
       return [h(PageNotices, { key: 'notices' }), this.about.notice()];
     }
     const { queue, topic, screen, filters } = route;
-    const account = filters.account ?? queue?.account;
     const shownAccount = (queue ?? topic ?? filters).account;
+    const account = filters.account === DEFAULT_ACCOUNTS ? DEFAULT_ACCOUNTS : shownAccount;
     const link = (to, name) =>
       a(
         {

@@ -192,6 +192,7 @@ export class DiagramScreen extends Component {
             {
               key: node.id,
               class: 'spot',
+              ref: NARROW.matches && node === first ? scrollSidewaysTo : undefined,
               style: {
                 left: `${center.x - size.width / 2}px`,
                 top: `${center.y - size.height / 2}px`,
@@ -316,6 +317,12 @@ function problemOf(node, edges) {
 }
 
 const owner = ({ account, region }) => `${account} · ${region}`;
+
+/** Centers a node in its graph. `scrollIntoView` would also scroll the page to each graph. */
+function scrollSidewaysTo(spot) {
+  const graph = spot?.closest('.graph');
+  graph?.scrollTo({ left: spot.offsetLeft - (graph.clientWidth - spot.offsetWidth) / 2 });
+}
 
 /** @param {Node} node */
 function total(node) {

@@ -1,7 +1,8 @@
 import { Component, h, render } from './preact.module.js';
 import { ignoreSecondClick } from './change.js';
+import { drafts } from './drafts.js';
 import { tags } from './elements.js';
-import { drafts, Form } from './form.js';
+import { Form } from './form.js';
 import { Query } from './query.js';
 
 /** @import { ComponentChildren } from './preact.module.js' */

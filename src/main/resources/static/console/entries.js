@@ -82,16 +82,13 @@ export function eventName({ type, receiveCount, attempt, reason }) {
 export function sourceName(source) {
   const part =
     'type' in source &&
-    !isGroupsDeadLetterQueue(source) &&
+    !source.parentQueue &&
     (source.subscriptionName ?? (source.consumerGroup === PRIMARY ? undefined : source.consumerGroup));
   return [
     source.queue ?? source.topic ?? ('type' in source ? source.endpoint : undefined),
     part && span({ class: 'note' }, ` › ${part}`),
   ];
 }
-
-/** Whether the queue's name, such as `billing-dlq`, already names the consumer group. */
-export const isGroupsDeadLetterQueue = (source) => source.queue === deadLetterQueueName(source.consumerGroup);
 
 /** Names a consumer group's dead-letter queue as the server does. */
 export const deadLetterQueueName = (group) => `${group === PRIMARY ? 'primary' : group}-dlq`;

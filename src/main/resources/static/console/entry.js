@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get } from './api.js';
 import { Body } from './body.js';
 import { closeLink, copyButton, tags } from './elements.js';
-import { eventName, isGroupsDeadLetterQueue, moment, result, sourceName } from './entries.js';
+import { eventName, moment, result, sourceName } from './entries.js';
 import { count } from './format.js';
 import { focusPanel } from './keys.js';
 import { ONCE, Query } from './query.js';
@@ -51,9 +51,8 @@ export class EntryPanel extends Component {
       filters,
     } = this.props;
     const { data: message, refusal } = this.message;
-    const { api, account, region, queue, queueKey, topic, visibleAt, time } = event;
+    const { api, account, region, queue, queueKey, groupKey: group, topic, visibleAt, time } = event;
     const attributes = Object.entries(message?.attributes ?? {});
-    const group = isGroupsDeadLetterQueue(event) ? queue : undefined;
     return [
       messageId && p({ class: 'note id' }, messageId, copyButton(messageId, 'Copy ID')),
       refusal && p({ class: 'note', role: 'alert' }, refusal.message),
@@ -70,6 +69,7 @@ export class EntryPanel extends Component {
           'Queue',
           queue && a({ href: address({ queue: { api, account, region, key: queueKey }, filters: { group } }) }, queue),
         ],
+        ['Part of', event.parentQueue],
         ['Topic', topic && a({ href: address({ topic: { api, account, region, name: topic } }) }, topic)],
         ['Subscription', event.subscription],
         ['Endpoint', event.endpoint],

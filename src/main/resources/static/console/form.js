@@ -1,15 +1,11 @@
 import { Component } from './preact.module.js';
 import { Change } from './change.js';
+import { drafts } from './drafts.js';
 import { reveal, tags } from './elements.js';
 
 /** @import { ComponentChildren } from './preact.module.js' */
 
 const { button, form, p } = tags;
-
-/** The forms with input that has not been sent. */
-export const drafts = new Set();
-
-addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefault());
 
 /**
  * @typedef {object} FormProps

@@ -59,14 +59,16 @@ export class MessageList extends Component {
   /** @type {MessageListState} */
   state = { chosen: new Map() };
   /** @type {PagedQuery<Rows>} */
-  rows = new PagedQuery(this, (limit, previous) => this.load(limit, previous), {
+  rows = new PagedQuery(this, (limit, previous, isReload) => this.load(limit, previous, isReload), {
     key: () => listed(this.props.route),
     size: PAGE,
     idOf: ({ id }) => id,
     cost: 10,
     merge: (polled, before) => (this.isRead() && before.items.length > 0 ? inPlace(polled, before) : polled),
-    isHeld: () => Boolean(this.state.all), // a new row would look selected
+    isHeld: () => this.hasSelection(), // a ticked row could leave, or a new one look selected
   });
+  /** The IDs of the rows that `all` lacks, because they arrived after it was made. */
+  unselectable = new Set();
   selecting = new Change(this, { showsFailure: false });
   list = createRef();
   wasEmpty = false;
@@ -95,10 +97,12 @@ export class MessageList extends Component {
   }
 
   /**
-   * @param {Rows} [previous]
+   * @param {number} limit
+   * @param {Rows | undefined} previous
+   * @param {boolean} isReload
    * @returns {Promise<Rows>}
    */
-  async load(limit, previous) {
+  async load(limit, previous, isReload) {
     const { api, clock, route } = this.props;
     const { order } = route.filters;
     const wanted = previous?.criteria ?? criteria(route.filters, clock.now());
@@ -112,7 +116,19 @@ export class MessageList extends Component {
     });
     clock.set(now);
     messages.some((message) => message.deadLetterSource) && this.props.foundDeadLetters();
+    isReload || (await this.findUnselectable(messages));
     return { items: messages, criteria: wanted, read: (previous?.read ?? 0) + read, next };
+  }
+
+  /** @param {Message[]} messages that are about to be added to the list */
+  async findUnselectable(messages) {
+    const { unselectable } = this;
+    const selection = await this.state.all?.catch(() => undefined); // `chooseAll` reports that
+    if (selection && messages.length > 0) {
+      const ids = messages.map(({ id }) => id).join();
+      const { lacking } = await this.props.api.get(`/selections/${/** @type {'id'} */ (selection.id)}`, { ids });
+      lacking.forEach((id) => unselectable.add(id));
+    }
   }
 
   /** Whether moving the rows would disturb the user. */
@@ -135,7 +151,9 @@ export class MessageList extends Component {
     this.rows.refresh();
   };
 
-  isChosen = ({ id }) => this.state.chosen.has(id) !== Boolean(this.state.all);
+  isSelectable = ({ id }) => !this.state.all || !this.unselectable.has(id);
+
+  isChosen = ({ id }) => this.isSelectable({ id }) && this.state.chosen.has(id) !== Boolean(this.state.all);
 
   /** The ticked rows, as they were when they were ticked. */
   ticked() {
@@ -148,7 +166,7 @@ export class MessageList extends Component {
 
   /** Chooses a message as it is shown now, or all from the one before if Shift is held. */
   choose(message, event) {
-    const messages = this.shown();
+    const messages = this.shown().filter(this.isSelectable);
     const end = messages.indexOf(message);
     const begin = event.shiftKey && this.last ? messages.findIndex(({ id }) => id === this.last) : end;
     const range = messages.slice(Math.min(begin < 0 ? end : begin, end), Math.max(begin, end) + 1);
@@ -169,6 +187,7 @@ export class MessageList extends Component {
     const { chosen } = this.state;
     this.selecting.run(name, async () => {
       const all = select(this.props, this.rows.data.criteria);
+      this.unselectable = new Set();
       this.setState({ chosen: new Map(), all });
       this.selecting.edited(); // the button is gone, so another press is a new one
       await all.catch((failure) => {
@@ -323,7 +342,8 @@ export class MessageList extends Component {
             'aria-label': `Select message ${id}`,
             checked: isChosen,
             tabindex,
-            disabled: state === 'gone',
+            disabled: (state === 'gone' && !isChosen) || !this.isSelectable(message),
+            title: this.isSelectable(message) ? undefined : 'Arrived after you selected all',
             onClick: (event) => this.choose(message, event),
           }),
         ),
@@ -464,11 +484,12 @@ export class MessageList extends Component {
       return emptyArchive(queue);
     }
     if (this.isSearch() || filters.state) {
+      const state = isArchive(filters) ? filters.state : undefined;
       return div(
         { class: 'empty' },
         p('No matching messages.'),
         a(
-          { href: address({ queue, filters: { group: filters.group, columns: filters.columns } }) },
+          { href: address({ queue, filters: { group: filters.group, columns: filters.columns, state } }) },
           'Show all messages',
         ),
       );
@@ -500,7 +521,7 @@ export class MessageList extends Component {
         queue.account === OCI_DEFAULT_ACCOUNT &&
         ociCommand(`/${url}/messages`, { messages: [{ content: 'Hello', ...ociChannel }] }),
     };
-    const form = !server.readOnly && a({ href: address({ queue, message: NEW }) }, 'Send one');
+    const form = !server.readOnly && a({ href: address({ queue, message: NEW, filters }) }, 'Send one');
     return div(
       { class: 'empty' },
       h2('No messages'),

@@ -22,13 +22,8 @@ export class MissedNotice extends Component {
     const { queue, group, filters } = this.props;
     const { api, account, region, key } = queue;
     const search = { api, account, region, queue: key, ...selection(filters), messageGroup: filters.messageGroup };
-    const pages = await Promise.all(
-      ['dropped', 'sent'].map((type) => get('/tail', { ...search, searchIn: 'messages', type })),
-    );
-    return pages
-      .flatMap(({ entries }) => entries)
-      .sort((one, other) => other.number - one.number)
-      .find(({ event }) => event.reason && !recipients(event).includes(group.displayName));
+    const { entries } = await get('/tail', { ...search, searchIn: 'messages', skippedBy: group.name, limit: 1 });
+    return entries[0];
   }
 
   render() {
@@ -50,7 +45,3 @@ export class MissedNotice extends Component {
     );
   }
 }
-
-/** @param {Schemas['EventView']} event */
-const recipients = ({ type, consumerGroup, consumerGroups = [consumerGroup] }) =>
-  type === 'sent' ? consumerGroups : [];

@@ -29,9 +29,7 @@ export class PassedThrough extends Component {
   /** Everything up to the number `cursor` has been read. */
   async load({ entries = [], hasMore = false, cursor = 0, run = undefined }) {
     const { queue, group, filters } = this.props;
-    const { api, account, region, name, key, groups } = queue;
-    const owners = groups.filter((each) => !each.deadLettersOf);
-    const owner = owners.find((each) => each.name === (group.deadLettersOf ?? group.name));
+    const { api, account, region, key, groups, consumerGroupCount } = queue;
     const page = await get('/tail', {
       show: 'departures',
       searchIn: 'messages',
@@ -39,7 +37,7 @@ export class PassedThrough extends Component {
       account,
       region,
       queue: key,
-      consumerGroup: owners.length > 1 ? owner.displayName : undefined,
+      group: consumerGroupCount > 1 ? group.name : undefined,
       ...selection(filters),
       messageGroup: filters.messageGroup,
       field: columnsOf(filters).join(),
@@ -47,9 +45,7 @@ export class PassedThrough extends Component {
       run,
       limit: SHOWN,
     });
-    const own = page.entries.filter(
-      ({ event }) => event.queue && (event.queue !== name) === Boolean(group.deadLettersOf),
-    );
+    const own = page.entries.filter(({ event }) => event.queue && (event.groupKey ?? groups[0].name) === group.name);
     const all = [...own.reverse(), ...(page.next === undefined && !page.restarted ? entries : [])];
     return {
       entries: all.slice(0, SHOWN),

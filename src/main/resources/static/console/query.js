@@ -1,5 +1,6 @@
 /** The console's one way to load. Its one way to change is in `change.js`. */
 
+import { drafts } from './drafts.js';
 import { tags } from './elements.js';
 
 /** @import { Component } from './preact.module.js' */
@@ -152,7 +153,9 @@ export class Query {
     }
     const duration = performance.now() - start;
     const rest = (this.#options.cost ?? 0) * duration;
-    if (failure && !(failure.status < 500 && failure.status !== 429)) {
+    // A refusal discards the data, and with it the forms that depend on it
+    const endsDraft = before !== undefined && drafts.size > 0;
+    if (failure && (endsDraft || !(failure.status < 500 && failure.status !== 429))) {
       'status' in failure || reportError(failure); // our own mistake
       this.#setOutage(failure.status ? failure.message.replace(/\.$/, '') : NO_ANSWER);
       this.#component.forceUpdate();
@@ -230,7 +233,8 @@ export class Query {
 export class PagedQuery extends Query {
   /**
    * @param {Component<any, any>} component
-   * @param {(limit: number, previous: any) => Promise<Page>} readPage gets the result so far, if any
+   * @param {(limit: number, previous: any, isReload: boolean) => Promise<Page>} readPage gets the result so far, if
+   *   any. `isReload` is false if the user has asked for more
    * @param {QueryOptions & {
    *   size: number,
    *   idOf: (item: any) => string,
@@ -252,13 +256,15 @@ export class PagedQuery extends Query {
       const isReload = !isMore;
       isMore = false;
       const end = performance.now() + patience;
+      const isMerged = () => before && (isPoll || (isReload && isHeld?.()));
+      const goesOn = () => step(isMerged() ? undefined : list);
       do {
         const items = list?.items ?? [];
-        const page = await readPage(Math.min(MAX_PAGE, wanted - items.length), list);
+        const page = await readPage(Math.min(MAX_PAGE, wanted - items.length), list, isReload);
         const byId = Map.groupBy([...items, ...page.items], idOf); // an item that changes meanwhile can come twice
         list = { ...page, wanted, items: Array.from(byId.values(), ([first]) => first) };
-      } while (list.next !== undefined && list.items.length < wanted && performance.now() < end && step(list));
-      return before && (isPoll || (isReload && isHeld?.())) ? merge(list, before) : list;
+      } while (list.next !== undefined && list.items.length < wanted && performance.now() < end && goesOn());
+      return isMerged() ? merge(list, before) : list;
     };
     super(component, read, options);
     this.more = () => {

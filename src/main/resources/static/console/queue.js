@@ -1,4 +1,4 @@
-import { Component, h } from './preact.module.js';
+import { Component, createRef, h } from './preact.module.js';
 import { Activity } from './activity.js';
 import { QueueApi, server } from './api.js';
 import { archivedCount, hasArchive, isArchive } from './archive.js';
@@ -8,6 +8,7 @@ import { Action } from './change.js';
 import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
+import { drafts } from './drafts.js';
 import { DroppedNotice } from './dropped.js';
 import { copyButton, curves, dismissButton, linkList, mark, reveal, staleCountsNotice, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
@@ -52,7 +53,11 @@ const REAL_TIME = new Clock();
 /** How long a finished background task stays visible, in milliseconds. */
 const RECENT = 10 * 60_000;
 
-/** @typedef {{ result?: string, edited?: Message, hasDeadLetters?: boolean }} QueueState */
+/**
+ * `byGroup` has what the screen has learned about each consumer group, by its key.
+ *
+ * @typedef {{ byGroup: Record<string, { result?: string, hasDeadLetters?: boolean }>, edited?: Message }} QueueState
+ */
 
 /**
  * A queue, its messages, and one of them if the address names it.
@@ -61,7 +66,7 @@ const RECENT = 10 * 60_000;
  */
 export class QueueScreen extends Component {
   /** @type {QueueState} */
-  state = {};
+  state = { byGroup: {} };
   api = new QueueApi(this.props.route.queue);
   /** @type {Query<Queue>} */
   details = new Query(this, (before) => this.load(before));
@@ -70,14 +75,41 @@ export class QueueScreen extends Component {
   /** @type {string | undefined} */
   defaultGroup;
 
-  report = (result) => this.setState({ result });
+  list = createRef();
 
-  /** Only the messages can tell, once the redrive policy or their source queue is gone. */
-  foundDeadLetters = () => this.state.hasDeadLetters || this.setState({ hasDeadLetters: true });
+  /** What is known about the group that is shown, and the ways to add to it even after the user has left it. */
+  ofGroup() {
+    const { name } = this.group();
+    const { result, hasDeadLetters } = this.state.byGroup[name] ?? {};
+    const add = (facts) =>
+      this.setState(({ byGroup }) => ({ byGroup: { ...byGroup, [name]: { ...byGroup[name], ...facts } } }));
+    return {
+      result,
+      hasDeadLetters,
+      report: (text) => add({ result: text }),
+      // Only the messages can tell, once the redrive policy or their source queue is gone
+      foundDeadLetters: () => hasDeadLetters || add({ hasDeadLetters: true }),
+    };
+  }
+
+  /** Returns the `report` for an action on all of the group's messages, which ends the selection of some. */
+  reportOnAll() {
+    const list = this.list.current;
+    const { report } = this.ofGroup();
+    return (result) => {
+      list?.chooseNone();
+      report(result);
+    };
+  }
 
   /** @param {Queue} [before] */
   async load(before) {
     const queue = await this.api.get('');
+    const shown = before && drafts.size > 0 && !QUEUE_VIEWS.includes(this.props.route.filters.view) && this.group();
+    if (shown && !queue.groups.some(({ name }) => name === shown.name)) {
+      // Like a deleted queue, so that the draft stays
+      throw Object.assign(new Error(`The consumer group ${shown.displayName} no longer exists`), { status: 404 });
+    }
     document.title = `${queue.name} · Polyqueue`;
     this.rates.add({ sent: queue.sent, deleted: queue.deleted });
     this.clock.set(queue.now);
@@ -135,7 +167,8 @@ export class QueueScreen extends Component {
         a({ href: address({ queue, filters: { view: 'groups' } }) }, 'All consumer groups'),
       );
     }
-    const { api, clock, report, foundDeadLetters } = this;
+    const { api, clock } = this;
+    const { report, foundDeadLetters } = this.ofGroup();
     const props = { api, route: this.route(), queue, group: this.group(), clock, report };
     const { message } = props.route;
     return [
@@ -145,8 +178,8 @@ export class QueueScreen extends Component {
       this.tabs(queue),
       view(props) ??
         div(
-          { class: `split ${message ? 'open' : ''}` },
-          h(MessageList, { ...props, foundDeadLetters }),
+          { key: props.group.name, class: `split ${message ? 'open' : ''}` },
+          h(MessageList, { ...props, foundDeadLetters, ref: this.list }),
           message && this.panel(props),
         ),
     ];
@@ -189,12 +222,12 @@ export class QueueScreen extends Component {
   heading(queue) {
     const { api, account, region, name, fifo, sources, deadLetterQueue, redrive } = queue;
     const sibling = (other) => address({ queue: { api, account, region, key: other } });
-    const { result } = this.state;
+    const { result, report, hasDeadLetters } = this.ofGroup();
     const overview = address({ queue, filters: { view: queue.consumerGroupCount > 1 ? 'groups' : '' } });
     const isMoving = redrive && isRunning(redrive);
     const place = { api: this.api, queue, clock: this.clock };
     const part = this.isGroupPage() ? this.group() : undefined;
-    const holdsDeadLetters = sources.length > 0 || (api === 'OCI' ? part?.deadLettersOf : this.state.hasDeadLetters);
+    const holdsDeadLetters = sources.length > 0 || (api === 'OCI' ? part?.deadLettersOf : hasDeadLetters);
     const isPaused = queue.pauses.some(({ group }) => group === part?.name);
     return [
       div(
@@ -231,7 +264,7 @@ export class QueueScreen extends Component {
             a(
               {
                 class: 'button',
-                href: address({ queue, message: NEW, filters: { ...this.route().filters, view: '' } }),
+                href: address({ queue, message: NEW, filters: passedOn(this.route().filters, {}) }),
               },
               'Send message',
             ),
@@ -257,13 +290,14 @@ export class QueueScreen extends Component {
         ),
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks
+        .filter((task) => task.group === this.group().name)
         .filter((task) => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
         .map((task) => h(TaskNotice, { key: task.id, api: this.api, task })),
       result &&
         div(
           { class: 'notice', role: 'status' },
           span(result),
-          dismissButton(() => this.report()),
+          dismissButton(() => report()),
         ),
     ];
   }
@@ -314,7 +348,7 @@ export class QueueScreen extends Component {
     const hasGroups = queue.consumerGroupCount > 1;
     const { filters } = this.props.route;
     const choose = ({ target }) =>
-      location.replace(address({ queue, filters: { ...filters, group: target.value, view: '' } }));
+      location.replace(address({ queue, filters: passedOn(filters, { group: target.value }) }));
     const size = (group) =>
       group.enabled || group.deadLettersOf
         ? count(total(group))
@@ -342,7 +376,7 @@ export class QueueScreen extends Component {
   tabs(queue) {
     const { filters } = this.route();
     const { view } = filters;
-    const isDead = Boolean(this.state.hasDeadLetters || this.group().deadLettersOf) || view === 'causes';
+    const isDead = Boolean(this.ofGroup().hasDeadLetters || this.group().deadLettersOf) || view === 'causes';
     const state = view ? undefined : (filters.state ?? '');
     const { visible, inFlight, delayed } = this.group();
     const counts = { '': total(this.group()), visible, inFlight, delayed };
@@ -350,37 +384,36 @@ export class QueueScreen extends Component {
       address({
         queue: this.props.route.queue,
         filters: {
-          ...(view ? { group: filters.group, columns: filters.columns } : filters),
+          ...passedOn(filters, changes),
           // In the archive, a period is about when messages finished
           ...(isArchive(changes) !== isArchive(filters) && { outcome: '', sent: '' }),
-          ...changes,
         },
       });
+    const tab = (changes, isCurrent, ...content) =>
+      a(
+        { href: link(changes), ref: isCurrent ? reveal : undefined, 'aria-current': isCurrent ? 'page' : undefined },
+        ...content,
+      );
     return nav(
       { class: 'tabs', 'aria-label': 'Queue views' },
       TABS.map((name) =>
-        a(
-          { href: link({ state: name }), 'aria-current': state === name ? 'page' : undefined },
+        tab(
+          { state: name },
+          state === name,
           name ? [mark(name), stateNames(queue.api)[name]] : 'All',
           span({ class: 'count' }, count(counts[name])),
         ),
       ),
       (hasArchive(queue, this.group()) || state === 'archived') &&
-        a(
-          { href: link({ state: 'archived' }), 'aria-current': state === 'archived' ? 'page' : undefined },
+        tab(
+          { state: 'archived' },
+          state === 'archived',
           mark('archived'),
           'Archive',
           span({ class: 'count' }, count(archivedCount(queue, this.group()))),
         ),
       VIEWS.filter(([, , isPart]) => isPart(queue, isDead)).map(([name, title]) =>
-        a(
-          {
-            href: link({ state: '', view: name }),
-            ref: view === name ? reveal : undefined,
-            'aria-current': view === name ? 'page' : undefined,
-          },
-          title,
-        ),
+        tab({ view: name }, view === name, title),
       ),
       // The server measures these only for the whole queue
       !this.isGroupPage() &&
@@ -407,12 +440,13 @@ export class QueueScreen extends Component {
       ? ' They are not archived. The archive keeps the messages that it already has.'
       : '';
     const hidden = `including those that are ${stateNames(queue.api).inFlight.toLowerCase()}`;
+    const report = this.reportOnAll();
     ask({
       title: `Purge ${name}?`,
       text: `This deletes all messages in the ${kind} “${name}”, ${hidden}.${isAll ? '' : kept}${archive}`,
       name,
       action: 'Purge',
-      run: () => this.api.request('POST', '/purge', { group: isAll ? undefined : group }).then(() => this.report()),
+      run: () => this.api.request('POST', '/purge', { group: isAll ? undefined : group }).then(() => report()),
     });
   };
 
@@ -439,9 +473,21 @@ export class QueueScreen extends Component {
   };
 
   redrive = () => {
-    const place = { api: this.api, queue: this.details.data, group: this.group(), report: this.report };
+    const place = { api: this.api, queue: this.details.data, group: this.group(), report: this.reportOnAll() };
     actOnAll(place, 'redrive', { state: 'visible' }, ' that are visible, including any that are not shown here');
   };
+}
+
+/**
+ * Returns the filters for a link to another tab or group. Only message lists share theirs, because the same names mean
+ * something else on the other tabs.
+ *
+ * @param {Filters} filters
+ * @param {Filters} changes without a `view`, the link leads to a message list
+ */
+function passedOn(filters, changes) {
+  const { group, columns } = filters;
+  return { ...(filters.view || changes.view ? { group, columns } : filters), ...changes };
 }
 
 /**

@@ -39,40 +39,50 @@ const PATIENCE = 10_000;
 
 const ago = (now, then) => `${duration((Date.parse(now) - Date.parse(then)) / 1000)} ago`;
 
+/** Several queues can have a `billing-dlq`. */
+const within = (parentQueue) => parentQueue && `${parentQueue} › `;
+
 /** @returns {Promise<Step>} */
 async function stored(parameters, after, limit) {
   const { results, queues, remaining, next } = await get('/search', { ...parameters, after, limit });
   return {
     next,
     progress: `${count(queues - remaining)} of ${count(queues)} ${queues === 1 ? 'queue' : 'queues'} searched`,
-    items: results.map(({ api, account, region, queue, key, group, consumerGroup, dead, now, message }) => ({
-      key: [api, account, region, key, group, message.id].join(' '),
-      href: address({
-        queue: { api, account, region, key },
-        message: message.key,
-        filters: { group, state: message.archived && 'archived' },
+    items: results.map(
+      ({ api, account, region, queue, parentQueue, key, group, consumerGroup, dead, now, message }) => ({
+        key: [api, account, region, key, group, message.id].join(' '),
+        href: address({
+          queue: { api, account, region, key },
+          message: message.key,
+          filters: { group, state: message.archived && 'archived' },
+        }),
+        state: message.archived
+          ? span({ class: 'happening' }, mark('archived'), OUTCOMES[message.archived.outcome])
+          : span(
+              { class: `happening ${dead ? 'dead' : ''}` },
+              mark(dead ? 'dead' : message.state),
+              dead ? 'Dead letter' : stateNames(api)[message.state],
+            ),
+        source: [
+          within(parentQueue),
+          queue,
+          consumerGroup && !dead && span({ class: 'note' }, ` › ${consumerGroup}`),
+          message.archived &&
+            span(
+              { class: 'note' },
+              ' · finished ',
+              when(message.archived.finished, ago(now, message.archived.finished)),
+            ),
+          replayTag(message) && [' ', replayTag(message)],
+        ],
+        api,
+        account,
+        text: message.excerpt ?? message.decodedBody ?? message.body,
+        fields: message.fields,
+        date: message.sent,
+        when: ago(now, message.sent),
       }),
-      state: message.archived
-        ? span({ class: 'happening' }, mark('archived'), OUTCOMES[message.archived.outcome])
-        : span(
-            { class: `happening ${dead ? 'dead' : ''}` },
-            mark(dead ? 'dead' : message.state),
-            dead ? 'Dead letter' : stateNames(api)[message.state],
-          ),
-      source: [
-        queue,
-        consumerGroup && !dead && span({ class: 'note' }, ` › ${consumerGroup}`),
-        message.archived &&
-          span({ class: 'note' }, ' · finished ', when(message.archived.finished, ago(now, message.archived.finished))),
-        replayTag(message) && [' ', replayTag(message)],
-      ],
-      api,
-      account,
-      text: message.excerpt ?? message.decodedBody ?? message.body,
-      fields: message.fields,
-      date: message.sent,
-      when: ago(now, message.sent),
-    })),
+    ),
   };
 }
 
@@ -87,7 +97,7 @@ async function departed(parameters, before, limit) {
       key: [keyOf(entry), entry.messageId, entry.event.consumerGroup].join(' '), // an expiry has many entries
       href: addressInTail(entry),
       state: eventName(entry.event),
-      source: sourceName(entry.event),
+      source: [within(entry.event.parentQueue), sourceName(entry.event)],
       api: entry.event.api,
       account: entry.event.account,
       text: entry.excerpt ?? '',

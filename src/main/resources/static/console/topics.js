@@ -291,10 +291,14 @@ export class TopicScreen extends Component {
     }
     // Most URLs name no region, so only the queue can tell. MNS delivers only within the topic's
     const region = topic.api === 'MNS' ? topic.region : typed.match(REGION_IN_URL)?.[0];
-    const { queues } = await get('/queues', { api: this.api.queues, account, search: name, limit: 1000 });
-    const found = queues.filter((queue) => queue.name === name && (!region || queue.region === region));
+    const named = async (owner) => {
+      const { queues } = await get('/queues', { api: this.api.queues, account: owner, search: name, limit: 1000 });
+      return queues.filter((queue) => queue.name === name);
+    };
+    const found = (await named(account)).filter((queue) => !region || queue.region === region);
     const endpoints = found.map((queue) => this.api.endpoint(queue, topic));
-    if (found.length !== 1) {
+    // An MNS URL names no account either, so it may have been copied from another's queue
+    if (found.length !== 1 || (topic.api === 'MNS' && (await named(undefined)).length > 1)) {
       throw new Error(
         found.length === 0
           ? `There is no queue named ${name} in account ${account}${region ? ` and region ${region}` : ''}.`
@@ -373,7 +377,10 @@ export class TopicScreen extends Component {
           { class: 'actions' },
           !server.readOnly &&
             button({ type: 'button', onClick: () => this.setState({ isPublishing: true }) }, 'Publish message'),
-          a({ class: 'quiet', href: address({ screen: 'tail', filters: { queue: name } }) }, 'Show in the tail'),
+          a(
+            { class: 'quiet', href: address({ screen: 'tail', filters: { account, queue: name } }) },
+            'Show in the tail',
+          ),
           !server.readOnly && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete topic'),
         ),
       ),

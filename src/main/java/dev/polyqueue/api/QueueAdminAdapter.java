@@ -127,15 +127,29 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
     /**
      * The name of a consumer group's dead-letter queue, wherever it is shown: {@code billing-dlq} for the group
-     * {@code billing}, or {@code orders-dlq} for the only group of the queue {@code orders}.
+     * {@code billing}, or {@code orders-dlq} for the only group of the queue {@code orders}. If that name is another
+     * group's too, it is {@code billing (dead letters)}.
      *
      * @param group a consumer group or its dead-letter group
      */
     public final String deadLetterQueueName(Queue queue, ConsumerGroup group) {
-        return ConsumerGroup.deadLetterGroup(
-                queue.consumerGroups().size() > 1 && this instanceof ConsumerGroupActions actions
-                        ? actions.shortGroupName(queue, queue.ownerOf(group))
-                        : queueName(queue));
+        if (!(this instanceof ConsumerGroupActions actions)) {
+            return ConsumerGroup.deadLetterGroup(queueName(queue));
+        }
+        ConsumerGroup owner = queue.ownerOf(group);
+        List<ConsumerGroup> groups = queue.consumerGroups();
+        String name = ConsumerGroup.deadLetterGroup(
+                groups.size() > 1 ? actions.shortGroupName(queue, owner) : queueName(queue));
+        boolean isTaken = groups.stream().anyMatch(each -> name.equals(actions.groupName(queue, each)))
+                || groups.stream()
+                        .anyMatch(each -> !each.name().equals(owner.name())
+                                && name.equals(ConsumerGroup.deadLetterGroup(each.name())));
+        return isTaken ? actions.groupName(queue, owner) + " (dead letters)" : name;
+    }
+
+    /** The queue's name for a group whose {@link #deadLetterQueueName} does not contain it; null for any other. */
+    public final @Nullable String parentQueueName(Queue queue, ConsumerGroup group) {
+        return group.isDeadLetterGroup() && queue.consumerGroups().size() > 1 ? queueName(queue) : null;
     }
 
     /** Clears the state that the API keeps about an account's former queues. */

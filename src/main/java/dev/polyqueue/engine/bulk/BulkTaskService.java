@@ -294,6 +294,12 @@ public class BulkTaskService {
         return selected.after(selection.id(), archived, passed, limit);
     }
 
+    /** Those of the given message IDs that a task that only selects has recorded. */
+    @Transactional(readOnly = true)
+    public Set<Long> held(BulkTask selection, Set<Long> ids) {
+        return selected.held(selection.id(), ids);
+    }
+
     /** The tasks of a queue, the newest first, without those that only select. */
     @Transactional(readOnly = true)
     public List<BulkTask> latest(Queue queue, int limit) {

@@ -132,6 +132,11 @@ class SelectedMessageRepository {
             WHERE message.number > :passed - part.before ORDER BY message.number LIMIT :limit
             """;
 
+    private static final String HELD = """
+            SELECT message.id FROM bulk_message, unnest(ids) AS message(id)
+            WHERE task_id = :id AND message.id = ANY (:ids::int8[])
+            """;
+
     /** Takes the place of the number of replays in a selected position, to leave that message out. */
     private static final int LEFT_OUT = -1;
 
@@ -249,6 +254,15 @@ class SelectedMessageRepository {
         long stored =
                 jdbc.sql(COUNT).param("id", taskId).query(Long.class).optional().orElse(0L);
         return after(taskId, archived, stored - remaining, limit);
+    }
+
+    /** Those of the given message IDs that a task has selected. */
+    Set<Long> held(String taskId, Set<Long> ids) {
+        return jdbc.sql(HELD)
+                .param("id", taskId)
+                .param("ids", ids.stream().mapToLong(Long::longValue).toArray())
+                .query(ID)
+                .set();
     }
 
     /** @param passed the number of messages to leave out at the beginning */

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.support.ui.ExpectedConditions;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -74,6 +75,49 @@ class ActionScopeBrowserIT {
     }
 
     @Test
+    void tickedRowsStayTickedWhenOthersArrive() {
+        String queue = client.createQueue("orders");
+        client.sendMany("orders", 50);
+        pages.open(client.pathOf("orders"));
+        pages.seeRows(50);
+        pages.see(By.cssSelector("thead .choice input")).click();
+        client.send(queue, "late 1", "late 2");
+
+        assertThat(pages.download("Export").lines()).hasSize(50);
+        pages.browser.await().until(ExpectedConditions.elementToBeClickable(By.xpath("//button[.='Export']")));
+        pages.press("Delete");
+        pages.seeText("Delete 50 messages?");
+        pages.press("Delete");
+
+        pages.seeTexts(".list a.row", "late 2", "late 1");
+    }
+
+    @Test
+    void onlySelectedRowsLookTickedAndAPurgeEndsTheSelection() {
+        String queue = client.createQueue("orders");
+        client.sendMany("orders", 60);
+        pages.open(client.pathOf("orders") + "?order=oldest");
+        pages.seeRows(50);
+        pages.see(By.cssSelector("thead .choice input")).click();
+        pages.press("Select all");
+        pages.download("Export"); // waits until the server has recorded the selection
+        client.send(queue, "late 1", "late 2");
+
+        pages.browser.show(pages.see(By.className("more"))); // from under the selection's bar
+        pages.press("Show more");
+        pages.seeRows(62);
+        pages.seeTexts("tbody tr:has(input:not(:checked):disabled) a.row", "late 1", "late 2");
+        assertThat(pages.texts("tbody input:checked")).hasSize(60);
+
+        pages.press("Purge");
+        pages.see(By.cssSelector("dialog input")).sendKeys("orders", Keys.ENTER);
+        pages.seeRows(0);
+        client.send(queue, "next");
+        pages.seeTexts("tbody tr:not(.chosen) a.row", "next");
+        assertThat(pages.texts(".selection")).isEmpty();
+    }
+
+    @Test
     void allMatchesIncludeMessagesInFlightOnlyOnTheirOwnTab() {
         String queue = client.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "900"));
         client.sendMany("orders", 70);
@@ -113,6 +157,8 @@ class ActionScopeBrowserIT {
         client.post("/failed/messages", "{\"body\": \"none\"}");
         pages.open(client.pathOf("failed") + "?view=causes&name=error");
 
+        assertThat(pages.see(By.cssSelector(".choices button")).getCssValue("opacity"))
+                .isEqualTo("1");
         pages.see(By.xpath("//tr[td='empty']//button[.='Delete']")).click();
         pages.seeText("Delete 1 message?");
         pages.press("Delete");

@@ -53,6 +53,26 @@ class ArchiveBrowserIT {
 
         pages.see(By.partialLinkText("Visible")).click();
         pages.seeTexts(".list .tag", "Replay", "Replay");
+
+        pages.resize("light", 1280);
+        pages.open("search?account=" + client.account + "&value=4711");
+        pages.seeText("Replayed");
+        pages.seeNothingCutOff(".results :is(.what, .where)");
+        pages.picture("search-replays");
+    }
+
+    @Test
+    void anEmptySearchLeadsBackToTheArchiveWhoseTabAPhoneShows() {
+        client.change("PATCH", "/orders", "{'archive':'7d'}");
+        client.passThrough(queue, "finished");
+        pages.resize("light", 360);
+        pages.open(client.pathOf("orders") + "?state=archived&value=absent");
+
+        pages.seeNothingCutOff(".tabs [aria-current]");
+        pages.browser.picture("console-archive-tab-phone");
+        pages.see(By.linkText("Show all messages")).click();
+
+        pages.seeTexts(".list a.row", "finished");
     }
 
     @Test

@@ -86,6 +86,25 @@ class CompletableFormsBrowserIT {
     }
 
     @Test
+    void anMnsUrlThatAlsoFitsAnotherAccountsQueueIsRefused() {
+        String name = "mails-" + client.account;
+        client.declare("mns: {queues: [{name: %s}], topics: [{name: news}]}".formatted(name));
+        ConsoleClient other = new ConsoleClient(TestServer.shared());
+        other.declare("mns: {queues: [{name: %s}]}".formatted(name));
+        pages.open("topics/MNS/%s/cn-local/news".formatted(client.account));
+        pages.press("New subscription");
+        pages.fill("Name", "mails");
+        pages.fill("Endpoint", TestServer.shared().url() + "/queues/" + name);
+
+        pages.press("Create");
+        pages.seeText("fits more than one queue. Enter acs:mns:cn-local:%s:queues/%s".formatted(client.account, name));
+        other.status("DELETE", "/" + name);
+        pages.press("Create");
+
+        pages.see(By.linkText(name));
+    }
+
+    @Test
     void spacesAroundPastedTextAreIgnoredAndANameCanMakeAQueueFifo() {
         pages.open("new?account=" + client.account);
         pages.fill("Name", "orders.fifo ");
@@ -211,6 +230,49 @@ class CompletableFormsBrowserIT {
         pages.seeText("Sent.");
         pressEscapeTwice();
         pages.seeTexts("article, dialog");
+    }
+
+    @Test
+    void aDraftOutlastsItsQueue() {
+        String queue = client.createQueue("orders");
+        pages.open(client.pathOf("orders") + "/new");
+        pages.field("Body").sendKeys("draft");
+
+        client.sqs.deleteQueue(request -> request.queueUrl(queue));
+        pages.seeText("There is no queue named orders. For now, this page may be out of date.");
+        client.createQueue("orders");
+        pages.press("Send");
+
+        pages.seeText("Sent.");
+        assertThat(client.bodies("orders")).containsExactly("draft");
+        pressEscapeTwice();
+        client.sqs.deleteQueue(request -> request.queueUrl(queue));
+        pages.seeTexts("h1", "Queue not found");
+    }
+
+    @Test
+    void aDraftOutlastsItsConsumerGroupAndItsTopic() {
+        client.declare("""
+                sns: {topics: [{name: news}]}
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - {displayName: orders, capabilities: [{type: CONSUMER_GROUPS}], consumerGroups: [{displayName: audit}]}
+                """);
+        pages.open(client.pathOf("orders") + "/new?group=audit&account=" + client.account);
+        pages.field("Body").sendKeys("draft");
+        client.status("DELETE", "/orders/groups/audit");
+        pages.seeText("The consumer group audit no longer exists.");
+        assertThat(pages.field("Body").getDomProperty("value")).isEqualTo("draft");
+        pages.see(By.linkText("Topics")).click();
+        pages.press("Discard");
+
+        pages.see(By.linkText("news")).click();
+        pages.press("Publish message");
+        pages.field("Body").sendKeys("draft");
+        client.sendJson("DELETE", "/_polyqueue/topics/news?account=" + client.account, "");
+        pages.seeText("this page may be out of date");
+        assertThat(pages.field("Body").getDomProperty("value")).isEqualTo("draft");
     }
 
     private void pressEscapeTwice() {

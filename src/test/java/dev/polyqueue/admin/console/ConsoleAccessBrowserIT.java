@@ -9,8 +9,10 @@ import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Cookie;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.Actions;
 
@@ -90,6 +92,12 @@ class ConsoleAccessBrowserIT {
             pages.press("Cancel");
             assertThat(pages.field("Name").getDomProperty("value")).isEqualTo("draft");
             assertThat(logout.writes()).hasSize(1);
+
+            Set<Cookie> cookies = pages.browser.driver().manage().getCookies();
+            pages.browser.driver().manage().deleteAllCookies(); // as if the session had ended
+            pages.seeText("this page may be out of date");
+            assertThat(pages.field("Name").getDomProperty("value")).isEqualTo("draft");
+            cookies.forEach(pages.browser.driver().manage()::addCookie);
             pages.press("Log out");
             pages.press("Discard");
             pages.see(By.name("password"));

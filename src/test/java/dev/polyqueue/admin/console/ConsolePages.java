@@ -63,6 +63,20 @@ final class ConsolePages implements AutoCloseable {
                 .until(driver -> texts(selector).equals(List.of(expected)));
     }
 
+    /** Waits until there are elements of a CSS selector, and all of each is within its box and the window's width. */
+    void seeNothingCutOff(String selector) {
+        String script = """
+                const all = [...document.querySelectorAll(arguments[0])];
+                return all.length > 0 && all.every(each => {
+                  const { left, right } = each.getBoundingClientRect();
+                  return each.scrollWidth <= each.clientWidth && left >= 0 && right <= innerWidth;
+                });
+                """;
+        browser.await()
+                .withMessage(() -> "cut off: some of " + texts(selector))
+                .until(_ -> browser.driver().executeScript(script, selector));
+    }
+
     void seeRows(int number) {
         browser.await().until(ExpectedConditions.numberOfElementsToBe(By.cssSelector(".list a.row"), number));
     }

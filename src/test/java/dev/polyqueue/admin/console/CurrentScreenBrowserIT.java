@@ -1,8 +1,11 @@
 package dev.polyqueue.admin.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.Extended;
 import dev.polyqueue.testing.TestServer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +129,31 @@ class CurrentScreenBrowserIT {
         pages.press("Release");
 
         pages.seeText("Released 1 message.");
+    }
+
+    @Test
+    void aTopicsLinksLeadToItsOwnAccount() {
+        Sns.on(TestServer.shared(), client.account).topic("news", Map.of());
+
+        for (String link : List.of("Test", "Show in the tail")) {
+            pages.open("topics/SNS/%s/%s/news".formatted(client.account, Sns.REGION));
+            assertThat(pages.see(By.linkText(link)).getDomAttribute("href")).contains("account=" + client.account);
+        }
+    }
+
+    @Test
+    void aPhoneShowsADiagramsTopic() {
+        Sns sns = Sns.on(TestServer.shared(), client.account);
+        String topic = sns.topic("news", Map.of());
+        for (int i = 0; i < 5; i++) {
+            sns.rawQueue(topic, Map.of());
+        }
+        pages.resize("light", 390);
+
+        pages.open("diagram?account=" + client.account);
+
+        pages.seeNothingCutOff(".node.topic");
+        pages.picture("diagram-topic");
     }
 
     @Test

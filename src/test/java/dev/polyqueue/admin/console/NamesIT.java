@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.testing.TestServer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,52 @@ class NamesIT {
         assertThat(answer("/orders/export?group=review")).isEmpty();
         assertThat(answer("/orders/messages?group=reviw")).contains("primary, primary-dlq, review, review-dlq");
         assertThat(answer("/review-dlq/messages")).contains("use the queue orders with group=review-dlq");
+    }
+
+    @Test
+    void noTwoGroupsAreShownUnderOneName() {
+        client.change("POST", "/orders/groups", "{'displayName':'review-dlq'}");
+        client.change("POST", "/orders/groups", "{'displayName':'primary'}");
+
+        assertThat(client.get("/orders").at("/groups").findValuesAsString("displayName"))
+                .doesNotHaveDuplicates()
+                .contains("review-dlq", "review (dead letters)", "review-dlq-dlq");
+        assertThat(client.listed("body", "/orders/messages?group=" + ConsoleClient.encode("review (dead letters)")))
+                .isEmpty();
+    }
+
+    @Test
+    void theTailKnowsAGroupByItsKey() {
+        client.change("POST", "/orders/groups", "{'displayName':'large','filter':':amount >= 1000'}");
+        client.post("/orders/messages", "{\"body\":\"small\"}");
+        client.status("POST", "/orders/purge?group=review");
+        client.change("PATCH", "/orders/groups/review", "{'displayName':'auditing'}");
+        client.change("POST", "/orders/groups", "{'displayName':'review','filter':':amount >= 1000'}");
+
+        assertThat(tail("type=purged&group=" + keyOf("auditing"), "type")).containsExactly("purged");
+        assertThat(tail("group=" + keyOf("review"), "type")).isEmpty();
+        assertThat(tail("skippedBy=" + keyOf("auditing"), "reason")).isEmpty();
+        assertThat(tail("skippedBy=" + keyOf("review"), "reason")).isEmpty();
+        assertThat(tail("skippedBy=" + keyOf("large"), "reason"))
+                .singleElement()
+                .asString()
+                .contains(":amount >= 1000");
+        assertThat(tail("skippedBy=primary", "reason")).containsExactly("it is disabled");
+    }
+
+    private List<String> tail(String query, String field) {
+        return client.read("/tail?search=small&" + query).at("/entries").findValuesAsString(field);
+    }
+
+    private String keyOf(String displayName) {
+        return client.get("/orders")
+                .at("/groups")
+                .valueStream()
+                .filter(group -> group.at("/displayName").stringValue().equals(displayName))
+                .findFirst()
+                .orElseThrow()
+                .at("/name")
+                .stringValue();
     }
 
     @Test

@@ -171,6 +171,77 @@ class QueuePagesBrowserIT {
     }
 
     @Test
+    void tasksAndResultsStayWithTheirGroup() {
+        createOrders();
+        open("orders", "billing-dlq");
+        pages.see(By.cssSelector("tbody .choice input")).click();
+        pages.press("Delete");
+        pages.press("Delete");
+        pages.seeText("Deleted 1 message.");
+        pages.seeTexts("dialog");
+        pages.press("Redrive all");
+        pages.press("Redrive");
+        pages.seeText("Returned 1 message.");
+
+        pages.fill("Consumer group", "primary-dlq (1)");
+        pages.see(By.linkText("first"));
+        assertThat(pages.texts("main .notice")).isEmpty();
+        pages.see(By.cssSelector("tbody .choice input")).click();
+        pages.download("Export");
+        pages.seeText("Exported 1 message.");
+
+        pages.fill("Consumer group", "billing-dlq (0)");
+        pages.seeText("Returned 1 message.");
+        pages.seeNoText("Exported");
+        pages.fill("Consumer group", "billing (2)");
+        pages.see(By.linkText("third"));
+        assertThat(pages.texts(".tabs a")).doesNotContain("Causes");
+    }
+
+    @Test
+    void aRenamedGroupKeepsItsHistory() {
+        createOrders();
+        client.change("PATCH", "/orders/groups/billing", "{'displayName':'auditing'}");
+        client.change("PATCH", "/orders", "{'displayName':'sales'}");
+        open("sales", "auditing");
+
+        pages.search("second");
+        pages.seeTexts(".passed a.row", "Dead-lettered");
+        pages.see(By.cssSelector(".passed a.row")).click();
+        pages.see(By.xpath("//dt[.='Queue']/following-sibling::dd[1]/a")).click();
+
+        pages.seeTexts("h1", "Queues/sales/auditing" + "OCI");
+    }
+
+    @Test
+    void linksKeepTheGroupAndLeaveAnotherTabsFiltersBehind() {
+        createOrders();
+        pages.open(client.pathOf("orders") + "?group=billing-dlq&by=body&name=id&value=7");
+        pages.see(By.linkText("Causes")).click();
+        assertThat(pages.field("Group by attribute").getDomProperty("value")).isEmpty();
+
+        client.change("POST", "/orders/groups", "{'displayName':'audit'}");
+        open("orders", "audit");
+        pages.see(By.linkText("Send one")).click();
+        pages.field("Body");
+        pages.seeTexts("h1", "Queues/orders/audit" + "OCI");
+    }
+
+    @Test
+    void searchResultsShowAllThatTellsThemApart() {
+        createOrders();
+        pages.resize("light", 1280);
+        pages.open("search?value=first&account=" + client.account);
+
+        pages.seeText("2 found");
+        assertThat(pages.texts("[aria-label='In queues and archives'] td.where"))
+                .containsExactlyInAnyOrder("orders › billing-dlq", "orders › primary-dlq");
+        pages.seeTexts("[aria-label='Passed through'] td.where", "orders › billing", "orders");
+        pages.seeNothingCutOff(".results :is(.what, .where)");
+        pages.picture("search-dead-letters");
+    }
+
+    @Test
     void aDoubleClickOnShowMoreOpensNoRow() {
         client.createQueue("orders");
         client.sendMany("orders", 60);

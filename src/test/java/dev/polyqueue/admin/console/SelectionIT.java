@@ -75,6 +75,20 @@ class SelectionIT {
         return held;
     }
 
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void aSelectionSaysWhichMessagesItLacks(Kind kind) {
+        open(kind, "early");
+        String path = queue.path("/selections/" + select("").substring("selection=".length()));
+        queue.send("late");
+        List<String> ids = listed("id", "");
+
+        assertThat(client.get(path + "?ids=" + String.join(",", ids)).at("/lacking"))
+                .extracting(JsonNode::stringValue)
+                .containsExactly(ids.getLast());
+        assertThat(client.get(path).has("lacking")).isFalse();
+    }
+
     private String select(String query) {
         JsonNode created = client.post(queue.path("/selections?" + query), "");
         assertThat(created.has("id")).as("%s", created).isTrue();

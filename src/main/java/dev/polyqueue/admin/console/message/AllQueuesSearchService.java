@@ -213,6 +213,7 @@ class AllQueuesSearchService {
                 consumerGroup.isDeadLetterGroup()
                         ? apis.of(queue).deadLetterQueueName(queue, consumerGroup)
                         : target.entry.name(),
+                apis.of(queue).parentQueueName(queue, consumerGroup),
                 queue.key().name(),
                 apis.of(queue) instanceof ConsumerGroupActions ? consumerGroup.name() : null,
                 queue.consumerGroups().size() > 1 && apis.of(queue) instanceof ConsumerGroupActions actions

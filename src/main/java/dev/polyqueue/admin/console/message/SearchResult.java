@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A message with its queue.
  *
  * @param queue the queue name
+ * @param parentQueue the queue's name if {@code queue} is a dead-letter queue that is named after its consumer group
  * @param key identifies the queue in its account
  * @param group identifies the consumer group or dead-letter group in requests; absent if the API has no groups
  * @param consumerGroup the consumer group's display name or, for a dead letter, the name of the group that it came
@@ -21,6 +22,7 @@ record SearchResult(
         String account,
         String region,
         String queue,
+        @Nullable String parentQueue,
         String key,
         @Nullable String group,
         @Nullable String consumerGroup,

@@ -37,6 +37,9 @@ class TailController {
      * {@code attribute.<name>}, or by a condition on either in {@code where}. {@code field=customer.id,total} returns
      * the values of up to 10 fields.
      *
+     * <p>{@code group} is an event's {@code groupKey}. {@code skippedBy} takes the same key, and lists a
+     * {@code skipped} event for each message that the group did not select.
+     *
      * @param account an account, or {@code default} for the default accounts. Default: all accounts
      * @param after return only entries with a higher {@code number}
      * @param before return only entries with a lower {@code number}

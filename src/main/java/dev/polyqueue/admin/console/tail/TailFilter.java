@@ -103,11 +103,13 @@ record TailFilter(
             case "type" -> onlyEvents(event -> value.equals(event.type()));
             case "region" -> onlyEvents(event -> value.equals(event.region()));
             case "consumerGroup" -> onlyEvents(event -> value.equals(event.consumerGroup()));
+            case "group" -> onlyEvents(event -> value.equals(event.groupKey()));
+            case "skippedBy" -> onlyEvents(_ -> true); // the scan derives these events
             case "messageGroup" -> onlyEvents(event -> value.equals(event.messageGroup()));
             default ->
                 throw new InvalidRequestException("Unknown parameter " + name
                         + ". You can filter entries by where, show, search, queue, api, type, region,"
-                        + " consumerGroup, messageGroup, body.<field> and attribute.<name>");
+                        + " consumerGroup, group, skippedBy, messageGroup, body.<field> and attribute.<name>");
         };
     }
 

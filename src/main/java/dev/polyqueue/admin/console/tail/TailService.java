@@ -63,7 +63,7 @@ class TailService {
         boolean restarted = span.run() == null ? span.after() > cursor : !run.equals(span.run());
         long after = restarted ? 0 : span.after();
         long until = restarted || span.before() == null ? cursor : Math.min(cursor, span.before() - 1);
-        Scan scan = new Scan(filter, until, order == TailOrder.NEWEST, limit);
+        Scan scan = new Scan(filter, parameters.get("skippedBy"), until, order == TailOrder.NEWEST, limit);
         List<RequestView> requests = journal.getObject().after(after, accounts);
         List<NumberedEvent> latest = filter.hasEvents() ? events.after(after, accounts, LATEST) : List.of();
         Selection selection = scan.read(latest, requests);
@@ -84,8 +84,11 @@ class TailService {
     private record Selection(
             List<TailEntry> entries, @Nullable Long last) {}
 
-    /** @param until the highest number to read */
-    private record Scan(TailFilter filter, long until, boolean newestFirst, int limit) {
+    /**
+     * @param skippedBy the key of a consumer group, to read its skips in place of the recorded events
+     * @param until the highest number to read
+     */
+    private record Scan(TailFilter filter, @Nullable String skippedBy, long until, boolean newestFirst, int limit) {
 
         /** Selects entries until the page is full or the time is up. */
         Selection read(List<NumberedEvent> events, List<RequestView> requests) {
@@ -110,7 +113,9 @@ class TailService {
                         .ifPresent(entries::add);
                 eventsByNumber.getOrDefault(number, List.of()).stream()
                         .filter(event -> filter.withPartialSkips() || !event.isPartialSkip())
-                        .map(event -> event.view().get())
+                        .flatMap(event -> skippedBy == null
+                                ? Stream.of(event.view().get())
+                                : event.skip().apply(skippedBy).stream())
                         .filter(filter.events())
                         .limit(limit - entries.size())
                         .forEachOrdered(event -> entries.add(TailEntry.of(event, filter)));

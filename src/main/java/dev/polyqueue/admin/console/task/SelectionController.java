@@ -6,6 +6,8 @@ import dev.polyqueue.security.ConsoleUser;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.constraints.Size;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -52,9 +54,14 @@ class SelectionController {
      * Shows how many messages a selection has.
      *
      * @param id the {@code id} from {@code createSelection}
+     * @param ids up to 500 message IDs, separated by commas, to find out which of them it lacks
      */
     @GetMapping("/{selection}")
-    SelectionView showSelection(QueueReference reference, @PathVariable("selection") String id) {
-        return selections.show(reference, id);
+    SelectionView showSelection(
+            QueueReference reference,
+            @PathVariable("selection") String id,
+            @RequestParam(required = false) @Size(max = 500, message = "must have at most {max} IDs") @Nullable
+                    List<String> ids) {
+        return selections.show(reference, id, ids);
     }
 }

@@ -5,6 +5,8 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -40,6 +43,7 @@ public class SelectionService {
     private final DeadLetterCauseFinder causes;
     private final MessageSearchService search;
     private final ConditionRedactor redactor;
+    private final ApiRegistry apis;
 
     SelectionService(
             QueueCatalog catalog,
@@ -47,13 +51,15 @@ public class SelectionService {
             TaskMessageSelector selector,
             DeadLetterCauseFinder causes,
             MessageSearchService search,
-            ConditionRedactor redactor) {
+            ConditionRedactor redactor,
+            ApiRegistry apis) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
         this.causes = causes;
         this.search = search;
         this.redactor = redactor;
+        this.apis = apis;
     }
 
     SelectionView create(
@@ -74,8 +80,19 @@ public class SelectionService {
         }
     }
 
-    SelectionView show(QueueReference reference, String id) {
-        return SelectionView.of(find(catalog.find(reference), id));
+    SelectionView show(QueueReference reference, String id, @Nullable List<String> messageIds) {
+        Queue queue = catalog.find(reference);
+        BulkTask selection = find(queue, id);
+        return SelectionView.of(selection, messageIds == null ? null : lacking(selection, messageIds, apis.of(queue)));
+    }
+
+    private List<String> lacking(BulkTask selection, List<String> messageIds, QueueAdminAdapter api) {
+        Set<Long> held = tasks.held(
+                selection,
+                messageIds.stream().flatMap(each -> api.idsOf(each).stream()).collect(Collectors.toSet()));
+        return messageIds.stream()
+                .filter(each -> api.idsOf(each).stream().noneMatch(held::contains))
+                .toList();
     }
 
     private BulkTask find(Queue queue, String id) {

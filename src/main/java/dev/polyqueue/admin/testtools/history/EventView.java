@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param queue the queue's name; absent in topic events. An OCI dead-letter queue is named after its consumer group
  *     or, if there is only one, after its queue, with the suffix {@code -dlq}
  * @param queueKey identifies the queue in console requests: its name, or the last part of its OCID
+ * @param parentQueue in OCI, the queue's name if {@code queue} is a dead-letter queue that is named after its group
+ * @param groupKey in OCI, identifies the consumer group or dead-letter group in console requests, even after it is
+ *     renamed. Absent if the message was sent to more than one group
  * @param consumerGroup in OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if
  *     the message was sent to more than one group
  * @param consumerGroups the consumer groups that the message was sent to, if there is more than one
@@ -69,6 +72,8 @@ public record EventView(
         String region,
         @Nullable String queue,
         @Nullable String queueKey,
+        @Nullable String parentQueue,
+        @Nullable String groupKey,
         @Nullable String consumerGroup,
         @Nullable List<String> consumerGroups,
         @Nullable String topic,
@@ -117,6 +122,8 @@ public record EventView(
                 source.region(),
                 source instanceof InQueue ? names.displayName(source) : null,
                 source instanceof InQueue in ? in.queue().key().name() : null,
+                names.parentQueue(source),
+                names.groupKey(source),
                 consumerGroups.size() == 1 ? consumerGroups.getFirst() : null,
                 consumerGroups.size() > 1 ? consumerGroups : null,
                 inTopic ? names.name(source) : null,
@@ -154,6 +161,8 @@ public record EventView(
                 region,
                 queue,
                 queueKey,
+                parentQueue,
+                groupKey,
                 consumerGroup,
                 consumerGroups,
                 topic,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -153,8 +154,10 @@ public final class MessageHistory {
      *
      * @param number its position among all events and requests
      * @param isPartialSkip whether it is about subscriptions that skipped a message that another one selected
+     * @param skip given a consumer group's key, returns a {@code skipped} event if this is a send that it skipped
      */
-    public record NumberedEvent(long number, boolean isPartialSkip, Supplier<EventView> view) {}
+    public record NumberedEvent(
+            long number, boolean isPartialSkip, Supplier<EventView> view, Function<String, Optional<EventView>> skip) {}
 
     /**
      * Returns the latest events after the given number, oldest first, ignoring resets.
@@ -163,8 +166,18 @@ public final class MessageHistory {
      */
     public List<NumberedEvent> after(long number, @Nullable Set<String> accounts, int limit) {
         return history.latest(number, accounts, limit).stream()
-                .map(event -> new NumberedEvent(event.number(), isPartialSkip(event), () -> EventView.of(event, names)))
+                .map(event -> new NumberedEvent(
+                        event.number(),
+                        isPartialSkip(event),
+                        () -> EventView.of(event, names),
+                        key -> skip(event, key)))
                 .toList();
+    }
+
+    private Optional<EventView> skip(MessageEvent event, String groupKey) {
+        return event.type() == EventType.SENT || event.type() == EventType.DROPPED
+                ? names.skip(event, group -> group.name().equals(groupKey)).map(skip -> EventView.of(skip, names))
+                : Optional.empty();
     }
 
     private static boolean isPartialSkip(MessageEvent event) {

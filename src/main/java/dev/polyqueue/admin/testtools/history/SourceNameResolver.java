@@ -60,6 +60,25 @@ public final class SourceNameResolver {
         return source instanceof InQueue in && in.isDeadLetterGroup() ? ownDeadLetterQueue(in) : name(source);
     }
 
+    /** The name of the source's queue, if its {@link #displayName} is derived from a consumer group's instead. */
+    @Nullable
+    String parentQueue(EventSource source) {
+        return source instanceof InQueue in && in.consumerGroups().size() == 1
+                ? apis.of(in.queue())
+                        .parentQueueName(in.queue(), in.consumerGroups().getFirst())
+                : null;
+    }
+
+    /** The key of the source's consumer group or dead-letter group; null unless it has one, in an API with groups. */
+    @Nullable
+    String groupKey(EventSource source) {
+        return source instanceof InQueue in
+                        && in.consumerGroups().size() == 1
+                        && apis.of(in.queue()) instanceof ConsumerGroupActions
+                ? in.consumerGroups().getFirst().name()
+                : null;
+    }
+
     /** The name of the queue or the topic, or the phone number. */
     public String name(EventSource source) {
         return switch (source) {
@@ -150,12 +169,13 @@ public final class SourceNameResolver {
 
     /** Whether the text is one of the source's {@link #groupNames}, or the same with an OCID for the display name. */
     public boolean hasGroupName(EventSource source, String text) {
-        if (!(source instanceof InQueue in) || source.provider() != Provider.OCI || !text.endsWith(suffix(in))) {
+        if (!(source instanceof InQueue in) || source.provider() != Provider.OCI) {
             return false;
         }
         // Every queue has a primary group, so without a queue's name that alias identifies nothing
         String group = Strings.CS.removeEnd(text, suffix(in));
-        return groupNames(in).contains(text) || !group.equals(ConsumerGroup.PRIMARY) && hasConsumerGroup(in, group);
+        return groupNames(in).contains(text)
+                || text.endsWith(suffix(in)) && !group.equals(ConsumerGroup.PRIMARY) && hasConsumerGroup(in, group);
     }
 
     private static boolean isOcidOf(String lastPart, String text) {

@@ -1,0 +1,4 @@
+/** The forms with input that has not been sent. While there is one, nothing may replace the screen unasked. */
+export const drafts = new Set();
+
+addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefault());
