@@ -2260,6 +2260,76 @@ paths:
           $ref: "#/components/responses/InvalidRequest"
         "404":
           $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/message-groups/batch:
+    get:
+      tags:
+      - Messages
+      summary: "Lists a message group's next message, and those behind it that consumers have received too"
+      description: "A consumer that retries them holds them only part of the time, so it does not matter whether they are in flight."
+      operationId: showMessageGroupBatch
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: ordered.fifo
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: messageGroup
+        in: query
+        description: The name of the message group or channel
+        required: true
+        schema:
+          type: string
+          minLength: 1
+        example: customer-1
+      - name: group
+        in: query
+        description: An OCI queue's dead-letter group
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MessageBatch"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
   /_polyqueue/queues/{queue}/dead-letters:
     get:
       tags:
@@ -3259,7 +3329,7 @@ paths:
       description: |-
         Requires the test tools. Includes entries from before an account was reset or deleted.
 
-        `show` is `all`, `events`, `requests`, `problems` or `departures` (events in which a message left a queue or was published). `queue` is a queue or topic name. `search` is a message ID, or text to find in the decoded body, the action or the error. You can also filter by `api`, `type`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>`, or by a condition on either in `where`. `field=customer.id,total` returns the values of up to 10 fields.
+        `show` is `all`, `events`, `requests`, `problems` or `departures` (events in which a message left a queue or was published). `queue` is a queue or topic name. `search` is a message ID, or text to find in the decoded body, the action, the error or an event's reason. With `searchIn=messages`, it covers only IDs and bodies. You can also filter by `api`, `type`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>`, or by a condition on either in `where`. `field=customer.id,total` returns the values of up to 10 fields.
 
         `group` is an event's `groupKey`. `skippedBy` takes the same key, and lists a `skipped` event for each message that the group did not select.
       operationId: listTail
@@ -3289,6 +3359,14 @@ paths:
           - integer
           - "null"
           format: int64
+      - name: run
+        in: query
+        description: The `run` of the response that `after` or `before` came from
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - name: order
         in: query
         description: Whether to start with the newest or the oldest entries
@@ -3528,6 +3606,9 @@ components:
           type: string
           format: date-time
           description: "When its visibility timeout ends or ended, after all changes; absent if unknown"
+        timedOut:
+          type: boolean
+          description: "Whether that timeout ran out, rather than being ended by a release or by the message's leaving"
         end:
           type: string
           description: "`released` or `timeoutChanged`: a consumer's last visibility change. `undelivered`: the server released the message, because its response was cut off. `releasedInConsole`: an operator released it. `pushFailed`: a topic gave up. Absent if none of these happened"
@@ -3559,6 +3640,7 @@ components:
       required:
       - number
       - received
+      - timedOut
     Attribute:
       type: object
       description: "An attribute, which OCI Queue calls a custom property and MNS a user property."
@@ -3778,7 +3860,7 @@ components:
       - name
     DeadLetterCause:
       type: object
-      description: "Why a message became a dead letter, according to its stored attempts."
+      description: "Why a message became a dead letter, according to its last two attempts, or to a late delete in any attempt."
       properties:
         kind:
           type: string
@@ -3941,6 +4023,10 @@ components:
         failure:
           type: string
           description: "Why the latest push or invocation from this server failed, or why the target receives nothing; otherwise absent"
+        failedSecondsAgo:
+          type: integer
+          format: int64
+          description: How long ago that push or invocation failed; absent if `failure` describes the present
         enabled:
           type: boolean
           description: Whether an event source mapping polls its queue; absent for other edges
@@ -4425,6 +4511,17 @@ components:
       - id
       - reportsItemFailures
       - window
+    MessageBatch:
+      type: object
+      description: The front of a message group.
+      properties:
+        messages:
+          type: array
+          description: "In the order of delivery, at most 20; empty if the group has none"
+          items:
+            $ref: "#/components/schemas/MessageView"
+      required:
+      - messages
     MessageCounts:
       type: object
       properties:
@@ -4702,7 +4799,13 @@ components:
           description: "Its latest events in all queues, at most 500"
           items:
             $ref: "#/components/schemas/EventView"
+        awaiting:
+          type: array
+          description: "The subscriptions that selected it, and whose first attempt has not ended on this server. They are named as in the events' `subscriptionName`"
+          items:
+            type: string
       required:
+      - awaiting
       - history
     PauseList:
       type: object
@@ -5692,7 +5795,7 @@ components:
           description: When the next delivery attempt is due; absent if no messages are waiting
         failure:
           type: string
-          description: Why the latest push from this server failed; absent if it succeeded
+          description: "Why the latest push from this server failed; absent if it succeeded, or if the queue has been created or changed since"
         failedSecondsAgo:
           type: integer
           format: int64
@@ -5773,10 +5876,18 @@ components:
         forgotten:
           type: boolean
           description: Whether matching entries may have been dropped to save memory
+        run:
+          type: string
+          description: "Identifies the server's current run, in which alone the numbers have a meaning"
+        restarted:
+          type: boolean
+          description: "Whether `after` or `before` came from another run, and was therefore ignored"
       required:
       - cursor
       - entries
       - forgotten
+      - restarted
+      - run
     TaskRequest:
       type: object
       description: An action on all messages that match a filter.
@@ -5975,9 +6086,13 @@ components:
           description: "How many messages were skipped by all of the topic's subscriptions, on this server since it started"
         failing:
           type: array
-          description: The labels of the subscriptions whose latest push from this server failed
+          description: "The labels of the subscriptions whose latest push from this server failed, unless their queue has been created or changed since"
           items:
             type: string
+        failedSecondsAgo:
+          type: integer
+          format: int64
+          description: How long ago the latest of these pushes failed
       required:
       - account
       - api
@@ -6165,6 +6280,7 @@ x-operation-order:
 - exportMessages
 - importMessages
 - listMessageGroups
+- showMessageGroupBatch
 - countDeadLetters
 - addConsumerGroup
 - changeConsumerGroup
