@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.admin.console.ArchivingQueue.Held;
+import dev.polyqueue.admin.console.ArchivingQueue.Kind;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.oci.conformance.FifoQueue;
@@ -16,6 +18,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 
@@ -207,5 +211,25 @@ class TrueStatementsBrowserIT {
 
         pages.seeTexts(".attempts li > div", "Receive 1 by 127.0.0.1", "Deleted");
         pages.picture("attempt-deleted");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS_FIFO", "OCI_FIFO", "MNS_FIFO"})
+    void skippingABlockerThatHasJustBecomeADeadLetterFailsAndKeepsIt(Kind kind) {
+        try (ArchivingQueue queue = ArchivingQueue.withOneAttempt(kind)) {
+            queue.send("poison");
+            Held held = queue.receive().getFirst();
+            pages.open(queue.client.pathOf(queue.path("").substring(1)) + "?view=message-groups");
+            pages.press("Skip");
+            pages.seeTexts("dialog li", "poison");
+            held.hide().accept(0);
+            assertThat(queue.receive()).isEmpty();
+
+            pages.press("Skip");
+
+            pages.seeText("Nothing was deleted. The message has already left");
+            assertThat(queue.client.listed("body", queue.deadLetters("/messages")))
+                    .containsExactly("poison");
+        }
     }
 }
