@@ -162,19 +162,18 @@ class TrueStatementsBrowserIT {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         try (Receiver web = new Receiver().answering(_ -> isFirst.getAndSet(false) ? firstStatus.join() : 204)) {
             client.declare("""
+                    sqs: {queues: [{name: small, MaximumMessageSize: 1024}]}
+                    sns: {topics: [{name: reports, subscriptions: [{queue: small}]}]}
                     mns:
-                      queues: [{name: small, MaximumMessageSize: 1024}]
                       topics:
                         - name: news
-                          MaximumMessageSize: 1024
                           subscriptions:
                             - {name: web, Endpoint: '%s', NotifyStrategy: EXPONENTIAL_DECAY_RETRY}
-                            - {name: small, Endpoint: "acs:mns:cn-local:1234567890123456:queues/small"}
                     """.formatted(web.url()));
             pages.open("topics?account=" + client.account);
             pages.see(By.linkText("news")).click();
             pages.press("Publish message");
-            pages.fill("Body", "x".repeat(1_000));
+            pages.fill("Body", "Hello");
             pages.press("Publish");
 
             pages.see(By.xpath("//li[span[.='No answer yet'] and div[.='web']]"));
@@ -191,8 +190,10 @@ class TrueStatementsBrowserIT {
             pages.seeText("on attempt 2");
             pages.picture("tail-retried");
 
+            String large = "{\"body\":\"%s\"}".formatted("x".repeat(2_000));
+            client.sendJson("POST", "/_polyqueue/topics/reports/messages?account=" + client.account, large);
             pages.open("diagram?account=" + client.account);
-            pages.seeText("From news to small, ");
+            pages.seeText("From reports to small, ");
             assertThat(pages.texts(".node.alarming")).isEmpty();
             pages.picture("diagram-refusal");
         } finally {

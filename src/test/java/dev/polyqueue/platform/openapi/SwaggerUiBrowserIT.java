@@ -181,7 +181,7 @@ class SwaggerUiBrowserIT {
 
         browser.show(operation.findElement(By.cssSelector("table.headers")));
         browser.picture("swagger-dark");
-        browser.assertAccessible("table.headers, .examples-select");
+        browser.assertAccessible("table.headers, .examples-select__section-label");
     }
 
     /** Executes the operations' first examples, and asserts that each succeeds. */
