@@ -68,9 +68,19 @@ class MessageGroupsBrowserIT {
     }
 
     @Test
+    void aPhoneShowsTheHeadingsSideBySide() {
+        pages.resize("light", 390);
+
+        int left = pages.see(By.xpath("//th[.='Message group']")).getLocation().y;
+        int right = pages.see(By.xpath("//th[.='Waiting']")).getLocation().y;
+        pages.picture("message-groups"); // also restores the window's size
+
+        assertThat(right).isEqualTo(left);
+    }
+
+    @Test
     void aBlockedGroupIsFoundAndReleased() {
         pages.seeText("1 of 2 message groups is blocked");
-        pages.picture("message-groups");
         pages.field("Blocked only").click();
         pages.seeTexts(GROUPS, "Ada");
 
