@@ -300,9 +300,14 @@ export class DiagramScreen extends Component {
   }
 }
 
-/** Whether an edge's failure is a past attempt's, rather than the present state. */
+/**
+ * Whether an edge's failure is a past attempt's, rather than the present state.
+ *
+ * @param {Edge} edge
+ */
 const isPast = ({ failedSecondsAgo }) => failedSecondsAgo !== undefined;
 
+/** @param {Edge} edge */
 const ago = ({ failedSecondsAgo }) => `${duration(failedSecondsAgo)} ago`;
 
 /**

@@ -53,7 +53,10 @@ const canRelease = ({ state }) => state !== 'visible' && state !== 'expired';
 /**
  * The messages of a queue that match the filters in the address, and what can be done with them.
  *
- * @extends {Component<QueueProps & { foundDeadLetters: () => void }, MessageListState>}
+ * @extends {Component<QueueProps & {
+ *   foundDeadLetters: () => void,
+ *   ref?: import('./preact.module.js').Ref<MessageList>,
+ * }, MessageListState>}
  */
 export class MessageList extends Component {
   /** @type {MessageListState} */
