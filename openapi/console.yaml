@@ -604,6 +604,210 @@ paths:
           $ref: "#/components/responses/InvalidRequest"
         "404":
           $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/previews/settings:
+    post:
+      tags:
+      - Queues
+      summary: Describes what `changeQueue` would do to the messages
+      description: It has warnings only if a shorter retention or archive period deletes some earlier.
+      operationId: previewSettings
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: mergeTags
+        in: query
+        description: As for `changeQueue`
+        required: false
+        schema:
+          type: boolean
+          default: false
+      requestBody:
+        description: "The changes, in queue file format, without the name"
+        content:
+          application/json:
+            schema:
+              type:
+              - object
+              - "null"
+              additionalProperties: {}
+            examples:
+              shorter:
+                value:
+                  MessageRetentionPeriod: 60
+                  archive: 1h
+              refused:
+                value:
+                  archive: soon
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/previews/deletion:
+    post:
+      tags:
+      - Queues
+      summary: Describes what `removeQueue` or `removeConsumerGroup` would do
+      operationId: previewDeletion
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "The consumer group to delete. By default, the whole queue"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/previews/purge:
+    post:
+      tags:
+      - Queues
+      summary: Describes what `emptyQueue` would do
+      operationId: previewPurge
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: Purge only this consumer group or dead-letter group
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
   /_polyqueue/queues/{queue}/purge:
     post:
       tags:
@@ -663,13 +867,12 @@ paths:
           $ref: "#/components/responses/InvalidRequest"
         "404":
           $ref: "#/components/responses/NoSuchQueue"
-  /_polyqueue/queues/{queue}/backlog:
-    get:
+  /_polyqueue/queues/{queue}/previews/pause:
+    post:
       tags:
       - Queues
-      summary: "Counts the messages that a pause would hold back, and says when the first one expires"
-      description: Reads all of them.
-      operationId: showBacklog
+      summary: "Describes what `pauseQueue` would do with the same request, including which messages would expire"
+      operationId: previewPause
       parameters:
       - name: queue
         in: path
@@ -698,6 +901,7 @@ paths:
           type:
           - string
           - "null"
+        example: "000000000000"
       - name: region
         in: query
         description: "The queue's region. Default: any"
@@ -714,13 +918,26 @@ paths:
           type:
           - string
           - "null"
+      requestBody:
+        description: "How long the pause lasts. By default, until it is resumed"
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PauseRequest"
+            examples:
+              hour:
+                value:
+                  duration: 1h
+              refused:
+                value:
+                  duration: soon
       responses:
         "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/BacklogView"
+                $ref: "#/components/schemas/Preview"
         "400":
           $ref: "#/components/responses/InvalidRequest"
         "404":
@@ -1450,6 +1667,84 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /_polyqueue/queues/{queue}/previews/actions:
+    post:
+      tags:
+      - Messages
+      summary: Describes what `changeMessages` would do with the same request
+      description: "Like every preview, it changes nothing, so viewers may use it."
+      operationId: previewAction
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ActionRequest"
+            examples:
+              delete:
+                value:
+                  action: delete
+                  messages:
+                  - 0.1797740548791.1
+              refusedWithoutMessages:
+                value:
+                  action: delete
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
   /_polyqueue/queues/{queue}/actions:
     post:
       tags:
@@ -1673,6 +1968,206 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /_polyqueue/queues/{queue}/previews/tasks:
+    post:
+      tags:
+      - Messages
+      summary: Describes an action on all matching messages
+      description: "Repeat `showPreview` while its status is `counting`. Then pass its `id` to `startTask` or `discardPreview`. Until it is started, it is no part of the queue's tasks. It lasts a day, and each queue keeps each user's newest 20."
+      operationId: previewTask
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PreviewRequest"
+            examples:
+              delete:
+                value:
+                  action: delete
+                  filter:
+                    search: E
+              refusedWithTypo:
+                value:
+                  action: delete
+                  filter:
+                    serach: E
+        required: true
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/previews/tasks/{task}:
+    get:
+      tags:
+      - Messages
+      summary: Shows one of your previews
+      operationId: showPreview
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: task
+        in: path
+        description: The `id` from `previewTask`
+        required: true
+        schema:
+          type: string
+        example: id-of-a-preview
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          description: "There is no such queue, or the preview was started or has expired"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    delete:
+      tags:
+      - Messages
+      summary: "Deletes one of your previews, unless it was started"
+      description: Succeeds if there is none.
+      operationId: discardPreview
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
+        required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: task
+        in: path
+        description: The `id` from `previewTask`
+        required: true
+        schema:
+          type: string
+        example: id-of-a-preview
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
   /_polyqueue/queues/{queue}/tasks:
     post:
       tags:
@@ -1781,7 +2276,8 @@ paths:
     post:
       tags:
       - Messages
-      summary: Starts a task that was created with `start` set to false
+      summary: "Starts a preview, or a task that was created with `start` set to false"
+      description: "Also continues a stopped replay, without repeating what it has sent."
       operationId: startTask
       parameters:
       - name: queue
@@ -1822,7 +2318,7 @@ paths:
           - "null"
       - name: task
         in: path
-        description: The `id` from `createTask`
+        description: The `id` from `previewTask` or `createTask`
         required: true
         schema:
           type: string
@@ -1850,7 +2346,7 @@ paths:
         "404":
           $ref: "#/components/responses/NoSuchTask"
         "409":
-          description: "The task is still selecting messages, or was already started or stopped"
+          description: "The task is still selecting messages, was already started or stopped, or is another user's preview"
           content:
             application/problem+json:
               schema:
@@ -3143,6 +3639,68 @@ paths:
                 $ref: "#/components/schemas/SubscriptionEvents"
         "404":
           $ref: "#/components/responses/NoSuchTopic"
+  /_polyqueue/topics/{topic}/previews/deletion:
+    post:
+      tags:
+      - Topics
+      summary: Describes what `removeTopic` or `removeSubscription` would do
+      description: Each subscription's copy of a message counts.
+      operationId: previewTopicDeletion
+      parameters:
+      - name: topic
+        in: path
+        description: The topic name
+        required: true
+        schema:
+          type: string
+        example: headlines
+      - name: api
+        in: query
+        description: "The topic's API. Default: `SNS`, or else the one that has the topic"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SNS
+          - MNS
+        example: MNS
+      - name: account
+        in: query
+        description: "An account, or `default`. Default: the API's default"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "Default: the API's default, or else the one that has the topic"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: subscription
+        in: query
+        description: "The subscription to delete. By default, the whole topic"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchTopic"
   /_polyqueue/topics/{topic}:
     get:
       tags:
@@ -3447,10 +4005,10 @@ components:
           - replay
         messages:
           type: array
-          description: "The keys of 1 to 1,000 messages"
+          description: "The keys of 1 to 10,000 messages"
           items:
             type: string
-          maxItems: 1000
+          maxItems: 10000
           minItems: 1
         evenIfReceived:
           type: boolean
@@ -3670,19 +4228,6 @@ components:
       - name
       - type
       - value
-    BacklogView:
-      type: object
-      properties:
-        messages:
-          type: integer
-          format: int64
-          description: "How many messages there are, in any state. Each consumer group's copy counts"
-        firstExpiry:
-          type: string
-          format: date-time
-          description: "When the first of them expires, on the account's clock; absent if there is none"
-      required:
-      - messages
     BulkResult:
       type: object
       properties:
@@ -3698,9 +4243,15 @@ components:
           type: integer
           format: int64
           description: Dead letters that were skipped because there is no queue to return them to
+        reasons:
+          type: array
+          description: "A sentence for each of those two counts, unless it is 0"
+          items:
+            type: string
       required:
       - changed
       - done
+      - reasons
       - withoutSource
     Candidate:
       type: object
@@ -4124,6 +4675,33 @@ components:
       required:
       - kind
       - messages
+    Effect:
+      type: object
+      description: One statement of a preview.
+      properties:
+        kind:
+          type: string
+          description: "Identifies it for programs, such as `inFlight`, `finished` or `elsewhere`"
+        text:
+          type: string
+          description: Says it in full sentences
+        messages:
+          type: integer
+          format: int64
+          description: "How many messages it is about, if any"
+        atLeast:
+          type: boolean
+          description: "True if the count has stopped early, so that there may be more"
+        place:
+          $ref: "#/components/schemas/PreviewPlace"
+          description: "The queue, consumer group or archive that it is about, if any"
+        time:
+          type: string
+          format: date-time
+          description: "When it happens, on the account's clock"
+      required:
+      - kind
+      - text
     EventView:
       type: object
       description: An event in the life of a message.
@@ -4894,6 +5472,103 @@ components:
       required:
       - known
       - path
+    Preview:
+      type: object
+      description: What an action will do if nothing changes meanwhile.
+      properties:
+        id:
+          type: string
+          description: "Only for an action on all matches. Pass it to `startTask`, which changes no other messages than those counted here"
+        status:
+          type: string
+          description: "`counting`, `ready` or `failed`. Only a preview with an `id` can be unready"
+        question:
+          type: string
+          description: What to ask the user
+        messages:
+          type: integer
+          format: int64
+          description: "How many messages the action takes. A pause holds them back, and a shorter period deletes them at once"
+        destinations:
+          type: array
+          description: Where those messages go
+          items:
+            $ref: "#/components/schemas/Effect"
+        left:
+          type: array
+          description: "The chosen messages that it leaves, by reason"
+          items:
+            $ref: "#/components/schemas/Effect"
+        notes:
+          type: array
+          description: What it means for the messages and their consumers
+          items:
+            $ref: "#/components/schemas/Effect"
+        warnings:
+          type: array
+          description: What the user may not expect
+          items:
+            $ref: "#/components/schemas/Effect"
+      required:
+      - destinations
+      - left
+      - messages
+      - notes
+      - question
+      - status
+      - warnings
+    PreviewPlace:
+      type: object
+      description: "Where messages are, in the account and region of the previewed queue."
+      properties:
+        queue:
+          type: string
+          description: The queue's key
+        group:
+          type: string
+          description: The key of the consumer group or dead-letter group
+        archived:
+          type: boolean
+          description: Whether they are in that group's archive
+        name:
+          type: string
+          description: "The group's name on the screens, or the queue's if it has only one consumer group"
+      required:
+      - archived
+      - group
+      - name
+      - queue
+    PreviewRequest:
+      type: object
+      description: "An action on all matches, to be described first."
+      properties:
+        action:
+          type: string
+          description: The same actions as in `changeMessages`
+          enum:
+          - delete
+          - release
+          - redrive
+          - replay
+        filter:
+          type: object
+          additionalProperties:
+            type: string
+          description: "The filters of `listMessages`, by their names. By default, all messages in the queue"
+        selection:
+          type: string
+          description: The `id` from `createSelection`. The only filter beside it is `except`
+        perSecond:
+          type: integer
+          format: int32
+          description: "The maximum number of messages per second. By default, there is no limit"
+          maximum: 1000000
+          minimum: 1
+        skipReplayed:
+          type: boolean
+          description: "Whether a replay leaves out the messages that have been replayed before. Default: false"
+      required:
+      - action
     Problem:
       type: object
       description: An error in RFC 9457 format
@@ -5948,6 +6623,15 @@ components:
           type: integer
           format: int64
           description: "The number of messages, which grows while they are being selected"
+        user:
+          type: string
+          description: Who has asked for it; absent on an open server
+        conditions:
+          type: string
+          description: "What selects its messages, or `all`. As in the audit log, message content is replaced by digests"
+        resumable:
+          type: boolean
+          description: "Whether it is a stopped replay, which `startTask` can continue"
         failure:
           type: string
           description: Why the messages could not be selected; absent if there is no particular reason
@@ -5963,6 +6647,11 @@ components:
           type: integer
           format: int64
           description: Dead letters that were skipped because there is no queue to return them to
+        reasons:
+          type: array
+          description: "A sentence for each of those two counts, unless it is 0"
+          items:
+            type: string
       required:
       - action
       - archived
@@ -5972,6 +6661,8 @@ components:
       - id
       - now
       - progressed
+      - reasons
+      - resumable
       - selected
       - status
       - withoutSource
@@ -6256,10 +6947,13 @@ x-operation-order:
 - applyQueueFiles
 - addQueue
 - showQueue
+- previewSettings
 - changeQueue
+- previewDeletion
 - removeQueue
+- previewPurge
 - emptyQueue
-- showBacklog
+- previewPause
 - pauseQueue
 - resumeQueue
 - showActivity
@@ -6270,9 +6964,13 @@ x-operation-order:
 - showMessage
 - showPastMessage
 - replaceMessage
+- previewAction
 - changeMessages
 - createSelection
 - showSelection
+- previewTask
+- showPreview
+- discardPreview
 - createTask
 - startTask
 - showTask
@@ -6293,12 +6991,16 @@ x-operation-order:
 - changeSubscription
 - confirmPendingSubscription
 - listSubscriptionEvents
+- previewTopicDeletion
 - removeSubscription
 - showTopic
 - removeTopic
 x-placeholders:
   id-of-a-plan:
   - operation: planQueueFiles
+    pointer: /id
+  id-of-a-preview:
+  - operation: previewTask
     pointer: /id
   id-of-a-selection:
   - operation: createSelection

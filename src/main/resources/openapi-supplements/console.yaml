@@ -25,6 +25,8 @@ info:
 x-placeholders:
   id-of-a-plan:
     - {operation: planQueueFiles, pointer: /id}
+  id-of-a-preview:
+    - {operation: previewTask, pointer: /id}
   id-of-a-selection:
     - {operation: createSelection, pointer: /id}
 
@@ -79,6 +81,14 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
+  previewSettings:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      shorter: {value: {MessageRetentionPeriod: 60, archive: 1h}}
+      refused: {value: {archive: soon}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   changeQueue:
     parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
     examples:
@@ -87,8 +97,18 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
+  previewDeletion:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   removeQueue:
     parameters: {queue: {example: unused}, account: {example: '000000000000'}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  previewPurge:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
@@ -97,8 +117,11 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
-  showBacklog:
-    parameters: {queue: {example: peeked}}
+  previewPause:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      hour: {value: {duration: 1h}}
+      refused: {value: {duration: soon}}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
@@ -200,6 +223,14 @@ operations:
       '409':
         description: The original message has changed, so nothing was sent
         content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+  previewAction:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      delete: {value: {action: delete, messages: [0.1797740548791.1]}}
+      refusedWithoutMessages: {value: {action: delete}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   changeMessages:
     parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
     examples:
@@ -228,6 +259,26 @@ operations:
       '404':
         description: There is no such queue, or the selection has expired
         content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+  previewTask:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      delete: {value: {action: delete, filter: {search: E}}}
+      refusedWithTypo: {value: {action: delete, filter: {serach: E}}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showPreview:
+    parameters: {queue: {example: peeked}, task: {example: id-of-a-preview}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404':
+        description: There is no such queue, or the preview was started or has expired
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+  discardPreview:
+    parameters: {queue: {example: peeked}, task: {example: id-of-a-preview}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   createTask:
     parameters:
       queue: {example: peeked}
@@ -259,7 +310,7 @@ operations:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchTask'}
       '409':
-        description: The task is still selecting messages, or was already started or stopped
+        description: The task is still selecting messages, was already started or stopped, or is another user's preview
         content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   showTask:
     parameters:
@@ -387,6 +438,11 @@ operations:
   listSubscriptionEvents:
     parameters: {topic: {example: headlines}, api: {example: MNS}, subscription: {example: to-web}}
     responses: {'404': {$ref: '#/components/responses/NoSuchTopic'}}
+  previewTopicDeletion:
+    parameters: {topic: {example: headlines}, api: {example: MNS}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTopic'}
   removeSubscription:
     parameters: {topic: {example: headlines}, api: {example: MNS}, subscription: {example: to-web}}
     responses:

@@ -6,8 +6,9 @@ const requests = (window.requests = { writes: [], pending: 0, failing: null, whi
 window.fetch = async (address, options = {}) => {
   const { method = 'GET' } = options;
   const line = `${method} ${new URL(address, location.href).pathname}`;
-  const pressAgain = method !== 'GET' && requests.whileWriting;
-  if (method !== 'GET') {
+  const isWrite = method !== 'GET' && !line.includes('/previews/');
+  const pressAgain = isWrite && requests.whileWriting;
+  if (isWrite) {
     requests.writes.push({ line, stack: new Error().stack });
     requests.whileWriting = null;
   }
@@ -19,7 +20,7 @@ window.fetch = async (address, options = {}) => {
     pressAgain && (await new Promise((resolve) => setTimeout(() => resolve(pressAgain()))));
     const response = await send(address, options);
     await response.clone().arrayBuffer();
-    if (method === 'GET' ? requests.isCut : requests.losing) {
+    if (isWrite ? requests.losing : requests.isCut) {
       requests.isCut ||= requests.losing.cutsReads;
       requests.losing = null;
       throw new TypeError('Failed to fetch');

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -132,6 +133,15 @@ final class Caller {
         Response response = call(request);
         record(operation, 1e3 * (cpuSeconds() - before) / size);
         return response;
+    }
+
+    /** Like {@link #timePerThing}, for work in the background: also counts the pauses between the requests. */
+    <T> T waitPerThing(String operation, Supplier<T> requests) {
+        this.operation = operation;
+        long start = System.nanoTime();
+        T result = requests.get();
+        record(operation, (System.nanoTime() - start) / 1e6 / size);
+        return result;
     }
 
     /** Times the requests together, whether or not they are timed by themselves. */

@@ -85,12 +85,9 @@ record ConsoleOperations(Caller c) {
                     get("showPastMessage", "/tail/message?account=000000000000&id=" + sent.value("id"));
                     String key = time("replaceMessage", "POST", message + "/replace", HELLO)
                             .value("key");
-                    time(
-                                    "changeMessages",
-                                    "POST",
-                                    ORDERS + "/actions",
-                                    "{'action':'delete','messages':['" + key + "']}")
-                            .require("\"done\":1");
+                    String delete = "{'action':'delete','messages':['" + key + "']}";
+                    time("previewAction", "POST", ORDERS + "/previews/actions", delete);
+                    time("changeMessages", "POST", ORDERS + "/actions", delete).require("\"done\":1");
                 },
                 () -> sqs.withDeadLetters(name -> {
                     String selections = "/queues/" + name + "/selections";
@@ -98,6 +95,13 @@ record ConsoleOperations(Caller c) {
                             + time("createSelection", "POST", selections, "").value("id");
                     awaitSelection(selection);
                     get("showSelection", selection);
+                    String previews = "/queues/" + name + "/previews/tasks";
+                    String preview = previews + "/"
+                            + time("previewTask", "POST", previews, "{'action':'delete'}")
+                                    .value("id");
+                    awaitSelection(preview);
+                    get("showPreview", preview);
+                    time("discardPreview", "DELETE", preview, "");
                     String tasks = "/queues/" + name + "/tasks";
                     String task = tasks + "/"
                             + time("createTask", "POST", tasks, "{'action':'delete','start':false}")
@@ -118,6 +122,7 @@ record ConsoleOperations(Caller c) {
                     String name = c.newName();
                     time("addTopic", "POST", "/topics?api=SNS", "{'name':'" + name + "'}");
                     get("showTopic", "/topics/" + name + "?api=SNS");
+                    time("previewTopicDeletion", "POST", "/topics/" + name + "/previews/deletion?api=SNS", "");
                     time("removeTopic", "DELETE", "/topics/" + name + "?api=SNS", "");
                 },
                 () -> time("publishToTopic", "POST", "/topics/events/messages?api=SNS", HELLO),
@@ -134,7 +139,7 @@ record ConsoleOperations(Caller c) {
     /** After ten seconds, the next request fails instead. */
     private void awaitSelection(String task) {
         Request show = request("GET", task, "");
-        for (int i = 0; i < 2000 && c.call(show).value("status").equals("selecting"); i++) {
+        for (int i = 0; i < 2000 && c.call(show).value("status").matches("selecting|counting"); i++) {
             c.client().runFor(Duration.ofMillis(5));
         }
     }

@@ -31,6 +31,7 @@ final class Operations implements Callable<Integer> {
     /** The suites that are compared with other products come last, when the JIT compiler has had the most time. */
     private static final List<Suite> SUITES = Stream.of(
                     ConsoleOperations.SUITES,
+                    PreviewOperations.SUITES,
                     TestToolOperations.SUITES,
                     OciOperations.SUITES,
                     MnsOperations.SUITES,

@@ -36,6 +36,9 @@ export const server = { readOnly: true, testTools: false };
 
 export const connect = async () => Object.assign(server, await get('/console'));
 
+/** A preview is posted, because it has a body. */
+const onlyReads = (method, address) => method === 'GET' || /\/(queues|topics)\/[^/?]+\/previews\//.test(address);
+
 /** Rejects unless the answer is ours: no content, an export, JSON, or an error with our fields. */
 async function fetchOurs(address, options) {
   const response = await fetch(address, options);
@@ -54,7 +57,7 @@ async function fetchOurs(address, options) {
  * @param {RequestInit & { timeout?: number }} [options]
  */
 export async function exchange(address, { method = 'GET', timeout = undefined, ...options } = {}) {
-  const isRead = method === 'GET';
+  const isRead = onlyReads(method, address);
   const signal = AbortSignal.timeout(timeout ?? (isRead ? READ_TIMEOUT : WRITE_TIMEOUT));
   const { ok, status, answer } = await fetchOurs(address, { ...options, method, signal }).catch((cause) => {
     throw Object.assign(new Error(isRead ? NO_ANSWER : NO_OUTCOME, { cause }), { status: undefined });
@@ -133,7 +136,7 @@ export async function request(method, path, parameters = {}, body = undefined) {
   const isRead = method === 'GET'; // a write counts as activity, so that a long import can finish
   const headers = { ...content?.headers, ...sessionHeaders(), ...(isRead && idleHeader()) };
   const options = { method, ...content, headers };
-  return (isRead ? exchange : sendOnce)(url(path, parameters), options);
+  return (onlyReads(method, path) ? exchange : sendOnce)(url(path, parameters), options);
 }
 
 /**
@@ -172,6 +175,18 @@ export class QueueApi {
    */
   get(path, parameters) {
     return this.request('GET', path, parameters);
+  }
+
+  /**
+   * Asks the server what an action would do.
+   *
+   * @param {'actions' | 'tasks' | 'pause' | 'settings' | 'purge' | 'deletion'} action
+   * @param {object} [parameters]
+   * @param {object} [body]
+   * @returns {Promise<Schemas['Preview']>}
+   */
+  preview(action, parameters, body) {
+    return this.request('POST', `/previews/${action}`, parameters, body);
   }
 
   /** Returns a download URL. */

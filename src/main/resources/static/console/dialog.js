@@ -19,10 +19,13 @@ const { dialog, h2, input, label, p, strong } = tags;
  * @property {string} [name] must be typed first, if given
  * @property {boolean} [isDangerous] whether something is lost; by default, if a name must be typed
  * @property {(values: any) => unknown} [run] does it. Without it, the button is disabled
- * @property {(before: any) => Promise<Partial<Asked> & { isPartial?: boolean }>} [lookUp] finds the rest of the
- *   question while the dialog is open. It is repeated for as long as its result is partial
+ * @property {ComponentChildren} [option] a field that changes the question, before the details
+ * @property {(before?: any, choice?: any, choose?: (choice: any) => void) => Promise<Found>} [lookUp] finds the rest of
+ *   the question while the dialog is open. It is repeated while its result is partial, and starts over after `choose`
  * @property {() => void} [declined] called if the dialog closes without `run` having been tried
  */
+
+/** @typedef {Partial<Asked> & { isPartial?: boolean }} Found */
 
 /**
  * Asks before something that cannot be undone.
@@ -30,6 +33,7 @@ const { dialog, h2, input, label, p, strong } = tags;
  * @param {Asked} question
  */
 export function ask(question) {
+  document.querySelector('dialog') && question.declined?.();
   showDialog('question', (close) => h(Question, { ...question, close }));
 }
 
@@ -72,21 +76,40 @@ export function showDialog(heading, content) {
   container.querySelector('dialog').showModal();
 }
 
-/** @extends {Component<Asked & { close: () => void }, { typed: string }>} */
+/** @extends {Component<Asked & { close: () => void }, { typed: string, choice: any }>} */
 class Question extends Component {
-  state = { typed: '' };
+  state = { typed: '', choice: undefined };
   isTried = false;
-  found = new Query(this, (before) => (before && !before.isPartial ? before : (this.props.lookUp?.(before) ?? {})), {
-    every: (found) => (found?.isPartial ? 300 : Infinity),
-  });
+  found = new Query(
+    this,
+    (before) =>
+      before && !before.isPartial ? before : (this.props.lookUp?.(before, this.state.choice, this.choose) ?? {}),
+    { key: () => this.state.choice, every: (found) => (found?.isPartial ? 300 : Infinity) },
+  );
+
+  choose = (choice) => {
+    this.found.data?.declined?.();
+    this.setState({ choice });
+  };
 
   componentWillUnmount() {
-    this.isTried || this.found.data?.declined?.();
+    this.isTried || (this.found.data?.declined ?? this.props.declined)?.();
   }
 
   render() {
     const { data, refusal, outage } = this.found;
-    const { title, text, warning, details, name, action, isDangerous = name, run, close } = { ...this.props, ...data };
+    const {
+      title,
+      text,
+      warning,
+      option,
+      details,
+      name,
+      action,
+      isDangerous = name,
+      run,
+      close,
+    } = { ...this.props, ...data };
     const { typed } = this.state;
     const problem = refusal?.message ?? (outage && `${outage}. Retrying…`);
     return h(
@@ -94,7 +117,8 @@ class Question extends Component {
       {
         action,
         isDangerous: Boolean(isDangerous),
-        disabled: !run || Boolean(this.props.lookUp && !data) || Boolean(name && typed.trim() !== name.trim()),
+        // A typed name is consent enough, so a queue that cannot be counted can still be purged or deleted
+        disabled: !run || (name ? typed.trim() !== name.trim() : Boolean(this.props.lookUp && !data)),
         submit: async (values) => {
           this.isTried = true;
           await run(values);
@@ -105,6 +129,7 @@ class Question extends Component {
       h2({ id: 'question' }, title),
       p({ role: 'status' }, text ?? (!problem && 'Checking…')),
       warning && p({ class: 'alarm' }, warning),
+      option,
       details,
       problem && p({ class: 'alarm', role: 'alert' }, problem),
       name &&

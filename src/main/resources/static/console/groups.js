@@ -1,12 +1,12 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
-import { hasArchive } from './archive.js';
 import { AttributesForm, TagRows } from './attributes-form.js';
 import { preview } from './body.js';
 import { ask } from './dialog.js';
 import { copyButton, mark, tags, unseenHead } from './elements.js';
-import { count, messages } from './format.js';
+import { count } from './format.js';
 import { pausedBadge, pausesOf } from './pause.js';
+import { wording } from './preview.js';
 import { ONCE, pause, Query } from './query.js';
 import { address } from './route.js';
 import { format } from './schema.js';
@@ -52,15 +52,11 @@ export class ConsumerGroups extends Component {
       : api.request('POST', '/groups', {}, attributes);
   };
 
-  remove(group, dead) {
+  remove(group) {
     const name = groupName(group, this.props.queue);
-    const size = dead && dead.visible + dead.inFlight + dead.delayed;
-    const archive = hasArchive(this.props.queue, group) ? ', its archive' : '';
     ask({
       title: `Delete ${name}?`,
-      text: `This deletes the consumer group${archive} and any messages still waiting in it.`,
-      warning:
-        dead && size !== 0 && `It also deletes the group’s dead letters: ${messages(size)} in ${dead.displayName}.`,
+      lookUp: () => this.props.api.preview('deletion', { group: group.name }).then(wording),
       name,
       action: 'Delete',
       run: () => this.props.api.request('DELETE', `/groups/${encodeURIComponent(group.name)}`),
@@ -165,7 +161,7 @@ export class ConsumerGroups extends Component {
         !server.readOnly && [
           button({ type: 'button', class: 'quiet above', onClick: () => this.setState({ edited: group }) }, 'Edit'),
           group.name !== 'primary' &&
-            button({ type: 'button', class: 'quiet above', onClick: () => this.remove(group, dead) }, 'Delete'),
+            button({ type: 'button', class: 'quiet above', onClick: () => this.remove(group) }, 'Delete'),
         ],
       ),
     );

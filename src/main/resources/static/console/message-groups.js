@@ -5,6 +5,7 @@ import { question } from './bulk.js';
 import { ask } from './dialog.js';
 import { named, SearchField, tags, unseenHead, when } from './elements.js';
 import { count, messages } from './format.js';
+import { wording } from './preview.js';
 import { PagedQuery } from './query.js';
 import { address, filter } from './route.js';
 import { capitalized, groupWords, stateNames } from './states.js';
@@ -197,7 +198,11 @@ export class MessageGroupsScreen extends Component {
       const batch = await this.inFlight(name);
       return batch.length === 0
         ? { text: 'None of its messages is in flight anymore.' }
-        : { ...question(this.props, 'release', batch, { isNamed: true }), title, details: bodies(batch) };
+        : {
+            ...(await question(this.props, 'release', batch, { isNamed: true }).lookUp()),
+            title,
+            details: bodies(batch),
+          };
     };
     ask({ title, action: 'Release', lookUp });
   }
@@ -209,29 +214,30 @@ export class MessageGroupsScreen extends Component {
     const gone = `The message has already left the ${one}: it was deleted, expired or became a dead letter.`;
     const lookUp = async () => {
       const { messages: batch } = await api.get('/message-groups/batch', { group: group.name, messageGroup: name });
+      if (batch[0]?.id !== first.id) {
+        return { text: gone };
+      }
+      const deletion = (chosen) => ({ action: 'delete', messages: chosen.map(({ key }) => key), evenIfReceived: true });
+      const describe = (chosen) => api.preview('actions', { group: group.name }, deletion(chosen));
       const run = async ({ extent }) => {
-        const keys = (extent === 'batch' ? batch : batch.slice(0, 1)).map(({ key }) => key);
-        const body = { action: 'delete', messages: keys, evenIfReceived: true };
+        const body = deletion(extent === 'batch' ? batch : batch.slice(0, 1));
         const { done, changed } = await api.request('POST', '/actions', { group: group.name }, body);
         if (done === 0) {
           throw new Error(`Nothing was deleted. ${gone}`);
         }
         report(`Deleted ${messages(done)}.${changed > 0 ? ` ${count(changed)} had already left the ${one}.` : ''}`);
       };
-      return batch[0]?.id !== first.id
-        ? { text: gone }
-        : {
-            run,
-            text: 'This deletes the message so that the one after it can be delivered.',
-            warning: 'A consumer may be working on it.',
-            details: [bodies(batch), batch.length > 1 && extents(batch.length, one)],
-          };
+      const purpose = 'This deletes the message so that the one after it can be delivered.';
+      const { text, warning } = wording(await describe(batch.slice(0, 1)), purpose);
+      const choices = batch.length > 1 && extents(batch.length, one, wording(await describe(batch)));
+      return { run, text, warning, details: [bodies(batch), choices] };
     };
     ask({ title: `Skip the next message in ${name}?`, action: 'Skip', isDangerous: true, lookUp });
   }
 }
 
-function extents(size, groupWord) {
+/** @param {{ text: string, warning: string }} all the preview of deleting the whole batch */
+function extents(size, groupWord, all) {
   const choice = (value, title) =>
     label(
       { class: 'check' },
@@ -241,6 +247,7 @@ function extents(size, groupWord) {
   return [
     p(`Consumers have received all ${size}. Any that is in flight blocks the ${groupWord} until its timeout ends.`),
     fieldset(legend('Delete'), choice('first', 'Only the first'), choice('batch', `All ${size}`)),
+    p(small(`If you delete all ${size}: ${all.text} ${all.warning}`)),
   ];
 }
 

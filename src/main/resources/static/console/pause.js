@@ -1,12 +1,11 @@
-import { Component, h } from './preact.module.js';
+import { h } from './preact.module.js';
 import { server } from './api.js';
 import { Action } from './change.js';
 import { ask } from './dialog.js';
 import { tags, when } from './elements.js';
-import { messages, period } from './format.js';
-import { ONCE, Query } from './query.js';
+import { wording } from './preview.js';
 
-const { div, input, label, p, span } = tags;
+const { div, input, label, span } = tags;
 
 /** @typedef {Pick<QueueProps, 'api' | 'queue' | 'clock'>} Place */
 /** @typedef {Schemas['PauseView']} Pause */
@@ -66,57 +65,33 @@ export function pauseNotices({ api, queue, clock }) {
  * @param {Place} place
  * @param {ConsumerGroup} [group] by default, the whole queue
  */
-export function askToPause({ api, queue, clock }, group) {
-  const stops = queue.mappings.length > 0 ? 'Receives find nothing, and triggers stop' : 'Receives find nothing';
-  const scope = group
-    ? ` The rest of “${queue.name}” is not affected.`
-    : queue.consumerGroupCount > 1
-      ? ' This pauses all consumer groups.'
-      : '';
-  ask({
-    title: `Pause ${group ? group.displayName : queue.name}?`,
-    text: `${stops}. Messages still arrive, and consumers can finish those that they have.${scope}`,
-    details: [
-      h(Expiry, { api, queue, clock, group: group?.name }),
-      label(
-        'Resume after (optional)',
-        input({
-          name: 'duration',
-          type: 'text',
-          autocomplete: 'off',
-          pattern: ' *[1-9][0-9]*[smhd] *',
-          title: 'A number with s, m, h or d, such as 15m',
-          placeholder: '15m, 2h or 1d',
-        }),
-      ),
-    ],
-    action: 'Pause',
-    run: ({ duration }) =>
-      api.request('PUT', '/pause', { group: group?.name }, { duration: duration.trim() || undefined }),
-  });
-}
-
-/**
- * Says when the first message expires. That is slow in a large queue, so the dialog does not wait for it.
- *
- * @extends {Component<Place & { group?: string }>}
- */
-class Expiry extends Component {
-  backlog = new Query(this, () => this.props.api.get('/backlog', { group: this.props.group }), ONCE);
-
-  render() {
-    const { queue, clock } = this.props;
-    const { messages: size, firstExpiry } = this.backlog.data ?? {};
-    const left = firstExpiry && period(Math.max(0, Math.floor((Date.parse(firstExpiry) - clock.now()) / 1000)), 2);
-    return p(
-      { role: 'status' },
-      `Messages still expire after ${period(queue.retention)}.`,
-      firstExpiry && [
-        size === 1 ? ' The only message expires ' : ` The oldest of ${messages(size)} expires `,
-        when(firstExpiry, `in ${left}`),
-        '.',
-      ],
-      size === 0 && ' There are none now.',
-    );
-  }
+export function askToPause({ api, queue }, group) {
+  const parameters = { group: group?.name };
+  const lookUp = async (_, newer, choose) => {
+    const seen = wording(newer?.preview ?? (await api.preview('pause', parameters, {})));
+    const run = async ({ duration }) => {
+      const body = { duration: duration.trim() || undefined };
+      // The effect depends on the duration, and on what others have done while the dialog was open
+      const preview = await api.preview('pause', parameters, body);
+      const shown = newer?.duration === duration ? newer.preview.warnings : [];
+      if (preview.warnings.some(({ kind }) => !shown.some((each) => each.kind === kind))) {
+        choose({ preview, duration });
+        throw new Error('Nothing was changed yet. To pause anyway, press Pause again.');
+      }
+      await api.request('PUT', '/pause', parameters, body);
+    };
+    return { ...seen, run };
+  };
+  const details = label(
+    'Resume after (optional)',
+    input({
+      name: 'duration',
+      type: 'text',
+      autocomplete: 'off',
+      pattern: ' *[1-9][0-9]*[smhd] *',
+      title: 'A number with s, m, h or d, such as 15m',
+      placeholder: '15m, 2h or 1d',
+    }),
+  );
+  ask({ title: `Pause ${group ? group.displayName : queue.name}?`, details, action: 'Pause', lookUp });
 }

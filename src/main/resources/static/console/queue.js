@@ -18,6 +18,7 @@ import { MessageList } from './list.js';
 import { MessageGroupsScreen } from './message-groups.js';
 import { MessagePanel } from './message.js';
 import { askToPause, pausedBadge, pauseNotices, pausesOf } from './pause.js';
+import { wording } from './preview.js';
 import { Query, refreshAll } from './query.js';
 import { ownerOf } from './recipients.js';
 import { address, IMPORT, NEW } from './route.js';
@@ -429,41 +430,25 @@ export class QueueScreen extends Component {
 
   purge = () => {
     const queue = this.details.data;
-    const { name: group, displayName, deadLettersOf } = this.group();
-    const isAll = queue.groups.length === 1;
-    const hasGroups = queue.consumerGroupCount > 1;
-    const name = hasGroups || deadLettersOf ? displayName : queue.name;
-    const kind = deadLettersOf ? 'dead-letter queue' : hasGroups ? 'consumer group' : 'queue';
-    const kept =
-      hasGroups || deadLettersOf ? ` The rest of “${queue.name}” is not affected.` : ' Its dead letters are kept.';
-    const archive = hasArchive(queue, this.group())
-      ? ' They are not archived. The archive keeps the messages that it already has.'
-      : '';
-    const hidden = `including those that are ${stateNames(queue.api).inFlight.toLowerCase()}`;
+    const { name: key, displayName, deadLettersOf } = this.group();
+    const group = queue.groups.length === 1 ? undefined : key;
+    const name = queue.consumerGroupCount > 1 || deadLettersOf ? displayName : queue.name;
     const report = this.reportOnAll();
     ask({
       title: `Purge ${name}?`,
-      text: `This deletes all messages in the ${kind} “${name}”, ${hidden}.${isAll ? '' : kept}${archive}`,
+      lookUp: () => this.api.preview('purge', { group }).then(wording),
       name,
       action: 'Purge',
-      run: () => this.api.request('POST', '/purge', { group: isAll ? undefined : group }).then(() => report()),
+      run: () => this.api.request('POST', '/purge', { group }).then(() => report()),
     });
   };
 
   remove = () => {
-    const queue = this.details.data;
-    const archive = queue.groups.some((group) => hasArchive(queue, group)) ? ' Its archive is deleted too.' : '';
-    const included = queue.deadLetters > 0 ? `, including ${deadLetters(queue.deadLetters)}` : '';
+    const { name } = this.details.data;
     ask({
-      title: `Delete ${queue.name}?`,
-      text: `This deletes the queue and all its messages${included}.${archive}`,
-      warning: [
-        queue.sources.length > 0 && `It is the dead-letter queue of ${queue.sources.join(', ')}.`,
-        queue.mappings.length > 0 && `It triggers ${queue.mappings.map((each) => each.function).join(', ')}.`,
-      ]
-        .filter(Boolean)
-        .join(' '),
-      name: queue.name,
+      title: `Delete ${name}?`,
+      lookUp: () => this.api.preview('deletion').then(wording),
+      name,
       action: 'Delete',
       run: async () => {
         await this.api.request('DELETE', '');

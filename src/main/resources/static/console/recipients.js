@@ -33,19 +33,6 @@ export const recipientName = (queue, group) =>
   consumerGroups(queue).length > 1 ? ownerOf(queue, group).displayName : queue.name;
 
 /**
- * Names the way of a redrive, such as " from billing-dlq to billing".
- *
- * @param {Queue} queue
- * @param {ConsumerGroup} group
- * @param {string} [source] the source queue, if all the messages have the same one
- */
-export function redrivePath(queue, group, source) {
-  return group.deadLettersOf
-    ? ` from ${group.displayName} to ${recipientName(queue, group)}`
-    : ` to ${source ?? (queue.sources.join(' or ') || 'the source queue')}`;
-}
-
-/**
  * Names the recipients of a form, and offers a choice if the queue has several consumer groups.
  *
  * @param {Queue} queue

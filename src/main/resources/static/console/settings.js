@@ -3,9 +3,11 @@ import { server } from './api.js';
 import { archiveSetting } from './archive.js';
 import { content } from './body.js';
 import { queueAddress } from './command.js';
+import { ask } from './dialog.js';
 import { copyButton, tags, when } from './elements.js';
 import { count, period, size } from './format.js';
 import { AttributesForm } from './attributes-form.js';
+import { wording } from './preview.js';
 import { ONCE, Query } from './query.js';
 import { attributeNames, isFixed, labelOf, queueFormat, unit } from './schema.js';
 import { address } from './route.js';
@@ -26,8 +28,19 @@ export class Settings extends Component {
 
   close = () => this.setState({ isOpen: false });
 
-  save = async (changes) =>
-    Object.keys(changes).length > 0 && this.props.api.request('PATCH', '', { mergeTags: true }, changes);
+  save = async (changes) => {
+    const { api } = this.props;
+    if (Object.keys(changes).length > 0) {
+      const preview = await api.preview('settings', { mergeTags: true }, changes);
+      if (preview.warnings.length > 0) {
+        await new Promise((run, reject) => {
+          const declined = () => reject(new Error('Nothing was saved.'));
+          ask({ ...wording(preview), action: 'Shorten', isDangerous: true, run, declined });
+        });
+      }
+      await api.request('PATCH', '', { mergeTags: true }, changes);
+    }
+  };
 
   render() {
     const { queue } = this.props;

@@ -7,6 +7,7 @@ import { copyButton, mark, SearchField, tags, unseenHead, when } from './element
 import { eventName, howToRemember, moment } from './entries.js';
 import { Form } from './form.js';
 import { Clock, count, duration, messages } from './format.js';
+import { wording } from './preview.js';
 import { PublishForm } from './publish.js';
 import { ONCE, Query } from './query.js';
 import { reasonList } from './reasons.js';
@@ -244,12 +245,12 @@ export class TopicScreen extends Component {
    * @param {Method} method
    * @param {Path} path below that of the topic
    */
-  request(method, path, body) {
+  request(method, path, body, parameters = {}) {
     const { api, account, region, name } = this.props.topic;
     return request(
       method,
       /** @type {`/topics/{topic}${Path}`} */ (`/topics/${encodeURIComponent(name)}${path}`),
-      { api, account, region },
+      { api, account, region, ...parameters },
       body,
     );
   }
@@ -310,11 +311,14 @@ export class TopicScreen extends Component {
 
   publish = (message) => this.request('POST', '/messages', message);
 
+  previewDeletion = (subscription) =>
+    this.request('POST', `/previews/deletion`, undefined, { subscription }).then(wording);
+
   remove = () => {
     const { name } = this.props.topic;
     ask({
       title: `Delete ${name}?`,
-      text: 'This deletes the topic, its subscriptions, and any messages that have not been delivered yet.',
+      lookUp: () => this.previewDeletion(),
       name,
       action: 'Delete',
       run: async () => {
@@ -332,13 +336,10 @@ export class TopicScreen extends Component {
       run: () => this.request('POST', `/subscriptions/${encodeURIComponent(name)}/confirmation`),
     });
 
-  unsubscribe = ({ name, label, waiting }) =>
+  unsubscribe = ({ name, label }) =>
     ask({
       title: `Remove subscription ${label}?`,
-      text:
-        waiting > 0
-          ? `This also deletes ${messages(waiting)} that it has not received yet.`
-          : 'It will stop receiving messages.',
+      lookUp: () => this.previewDeletion(name),
       action: 'Remove',
       run: () => this.request('DELETE', `/subscriptions/${encodeURIComponent(name)}`),
     });

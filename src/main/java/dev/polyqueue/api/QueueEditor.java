@@ -5,6 +5,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -23,6 +24,9 @@ public interface QueueEditor {
 
     /** Changes the attributes that the body has. Its tags, if any, replace all existing tags. */
     void change(Queue queue, Map<String, ?> body);
+
+    /** The retention period that {@link #change} would leave the queue with. */
+    Duration retentionAfter(Queue queue, Map<String, ?> body);
 
     /** Deletes a queue at once, with all its messages. */
     void delete(Queue queue);

@@ -2,7 +2,6 @@ package dev.polyqueue.command;
 
 import dev.polyqueue.command.FilterOptions.Filter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The commands that count the matching messages, ask, and then have a task on the server change exactly those. */
+/** The commands that show the server's preview, ask, and then start it. */
 abstract class BulkCommand extends ServerCommand {
 
     @Parameters(paramLabel = QueueOptions.LABEL, description = QueueOptions.DESCRIPTION)
@@ -51,63 +50,39 @@ abstract class BulkCommand extends ServerCommand {
         terminal.interruption().explain("Nothing was changed.");
         Target target = target(console);
         Filter filter = filters.resolve(target::now, implied);
-        TaskState created = create(console, target, filter);
-        TaskClient task = new TaskClient(console, target, created.id(), server, terminal);
-        TaskState counted = task.await(created);
-        if (counted.json().has("failure")) {
-            throw new CommandException(
-                    "Nothing was changed. " + counted.json().path("failure").asString() + ".");
-        }
-        if (!counted.is("selected")) {
-            throw new CommandException("Nothing was changed. The count "
-                    + (counted.is("failed") ? "has failed" : "was stopped") + " on the server, so try again.");
-        }
-        server.say("Found " + Words.count(counted.remaining(), "message") + " to " + action + " in "
-                + (counted.json().path("archived").asBoolean() ? "the archive of " : "") + target + filter.period()
-                + ".");
-        if (counted.skipped() > 0) {
-            server.say("Not counting " + counted.skipped() + " to skip: " + counted.reasonToSkip() + ".");
-        }
-        if (action.equals("replay")
-                && counted.count("selected") == 0
-                && !filter.parameters().containsKey("outcome")) {
-            server.say("To replay messages that an operator has deleted, add --where outcome=removed.");
-        }
-        if (confirm(task, counted)) {
-            task.finish(task.start());
-        } else if (server.json) {
-            server.printJson(counted.json());
-        }
-    }
-
-    private TaskState create(ConsoleApi console, Target target, Filter filter) {
-        ObjectNode request = JsonNodeFactory.instance.objectNode().put("action", action);
-        request.put("start", false).put("perSecond", rate);
-        try {
-            return new TaskState(console.change("POST", target.path("/tasks", filter.parameters()), request));
-        } catch (ConsoleApi.OutcomeUnknownException lost) { // a task that is never started does nothing
-            throw new CommandException(lost.reason() + "\nNothing was changed.", lost);
-        }
-    }
-
-    /** Returns whether to start the task, and discards it otherwise. */
-    private boolean confirm(TaskClient task, TaskState counted) {
+        JsonNode request = request().putPOJO("filter", filter.parameters());
+        String id = console.preview(target, "tasks", request).path("id").asString();
+        TaskClient task = new TaskClient(console, target, id, server, terminal);
+        String path = target.path("/previews/tasks/" + ConsoleApi.encode(id), Map.of());
         boolean starts = false;
         try {
-            String question = action.substring(0, 1).toUpperCase(Locale.ROOT) + action.substring(1) + " "
-                    + Words.count(counted.remaining(), "message") + "?";
-            starts = counted.remaining() == 0 ? !confirmation.dryRun : confirmation.confirm(terminal, question);
-            return starts;
+            task.await(task.show());
+            JsonNode preview = console.get(path).body();
+            if (!preview.path("status").asString().equals("ready")) {
+                throw new CommandException(
+                        "Nothing was changed. " + preview.at("/warnings/0/text").asString());
+            }
+            long messages = preview.path("messages").asLong();
+            server.say("Found " + Words.count(messages, "message") + " to " + action + " in " + target + filter.period()
+                    + ".");
+            starts = confirmation.confirm(this, preview, messages > 0);
         } finally {
             if (!starts) {
-                discard(task);
+                discard(console, path);
             }
+        }
+        if (starts) {
+            task.finish(task.start());
         }
     }
 
-    private static void discard(TaskClient task) {
+    ObjectNode request() {
+        return JsonNodeFactory.instance.objectNode().put("action", action).put("perSecond", rate);
+    }
+
+    private static void discard(ConsoleApi console, String preview) {
         try {
-            task.stop();
+            console.change("DELETE", preview, null);
         } catch (CommandException _) {
             // It does nothing unless it is started, and the server deletes it after a day
         }
@@ -124,8 +99,16 @@ abstract class BulkCommand extends ServerCommand {
     @Command(name = "replay", description = "Send archived messages to their queue or consumer group again.")
     static final class Replay extends BulkCommand {
 
+        @Option(names = "--skip-replayed", description = "Leave out the messages that have been replayed before")
+        boolean skipsReplayed;
+
         Replay(Terminal terminal) {
             super(terminal, "replay", Map.of("state", "archived"));
+        }
+
+        @Override
+        ObjectNode request() {
+            return super.request().put("skipReplayed", skipsReplayed);
         }
     }
 

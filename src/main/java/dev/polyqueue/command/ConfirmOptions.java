@@ -1,8 +1,10 @@
 package dev.polyqueue.command;
 
+import java.util.List;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
-/** The options of a command that counts before it changes messages. */
+/** The options of a command that says what it will do, and asks. */
 final class ConfirmOptions {
 
     @Option(
@@ -10,7 +12,7 @@ final class ConfirmOptions {
             description = "Don't ask")
     boolean yes;
 
-    @Option(names = "--dry-run", description = "Only count the messages")
+    @Option(names = "--dry-run", description = "Only say what would happen")
     boolean dryRun;
 
     /**
@@ -23,5 +25,17 @@ final class ConfirmOptions {
             terminal.confirm(question);
         }
         return !dryRun;
+    }
+
+    /** Like {@link #confirm(Terminal, String)}, after showing the server's preview. */
+    boolean confirm(ServerCommand command, JsonNode preview, boolean asks) {
+        for (String part : List.of("destinations", "left", "notes", "warnings")) {
+            String label = part.equals("warnings") ? "Warning: " : "";
+            preview.path(part).findValuesAsString("text").forEach(text -> command.server.say(label + text));
+        }
+        if (dryRun && command.server.json) {
+            command.server.printJson(preview);
+        }
+        return asks ? confirm(command.terminal, preview.path("question").asString()) : !dryRun;
     }
 }

@@ -124,6 +124,15 @@ final class ConsoleApi {
         }
     }
 
+    /** Asks the server what an action would do. */
+    JsonNode preview(Target target, String action, JsonNode body) {
+        try {
+            return change("POST", target.path("/previews/" + action, Map.of()), body);
+        } catch (OutcomeUnknownException lost) {
+            throw new CommandException(lost.reason() + "\nNothing was changed.", lost);
+        }
+    }
+
     private Answer retried(Request request) {
         Deadline deadline = null;
         String cause = "";

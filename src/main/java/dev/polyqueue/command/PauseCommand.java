@@ -66,6 +66,9 @@ abstract class PauseCommand extends ServerCommand {
         @Nullable
         TimeArgument end;
 
+        @Mixin
+        ConfirmOptions confirmation = new ConfirmOptions();
+
         Pause(Terminal terminal) {
             super(terminal);
         }
@@ -79,7 +82,14 @@ abstract class PauseCommand extends ServerCommand {
             } else if (end != null) {
                 body.put("until", end.resolve(target.now(), zone.get(), 1).toString());
             }
-            change(console, target, "PUT", body, "Paused");
+            JsonNode preview = console.preview(target, "pause", body);
+            // A script that stops deliveries during an incident must not fail for lack of an answer
+            if (confirmation.confirm(
+                    this,
+                    preview,
+                    terminal.person() != null && !preview.path("warnings").isEmpty())) {
+                change(console, target, "PUT", body, "Paused");
+            }
         }
     }
 

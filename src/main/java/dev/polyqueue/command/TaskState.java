@@ -61,26 +61,10 @@ record TaskState(JsonNode json) {
         return verb + " " + Words.count(count("done"), "message");
     }
 
-    /** What the count {@code changed} means for this task. */
-    String reasonToSkip() {
-        if (action().equals("replay")) {
-            return "replayed already, deleted by an operator, behind a later FIFO replay, or no longer in the archive";
-        }
-        return json.path("archived").asBoolean()
-                ? "no longer in the archive, or its replay is still in a queue"
-                : "in flight, or received or gone since the selection";
-    }
-
     /** Why a task that has ended did not change all its messages; empty if it did. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();
-        if (count("changed") > 0) {
-            problems.add("Skipped " + Words.count(count("changed"), "message") + ": " + reasonToSkip() + ".");
-        }
-        if (count("withoutSource") > 0) {
-            problems.add(
-                    "Skipped " + Words.count(count("withoutSource"), "message") + ": no source queue to return to.");
-        }
+        json.path("reasons").forEach(reason -> problems.add(reason.asString()));
         if (!is("completed")) {
             problems.add((is("cancelled") ? "The task was stopped" : "The task has failed on the server")
                     + ", and left " + Words.count(remaining(), "message") + " unchanged.");

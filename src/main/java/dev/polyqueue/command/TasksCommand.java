@@ -2,6 +2,8 @@ package dev.polyqueue.command;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -9,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-@Command(name = "tasks", description = "List a queue's latest redrives, replays and deletions, or follow or stop one.")
+@Command(name = "tasks", description = "List a queue's latest redrives, replays and deletions, or control one.")
 final class TasksCommand extends ServerCommand {
 
     @Parameters(paramLabel = QueueOptions.LABEL, description = QueueOptions.DESCRIPTION)
@@ -23,6 +25,10 @@ final class TasksCommand extends ServerCommand {
     @Nullable
     String stopped;
 
+    @Option(names = "--resume", paramLabel = "<id>", description = "Finish this stopped replay, without repeating any")
+    @Nullable
+    String resumed;
+
     @Mixin
     QueueOptions queue = new QueueOptions();
 
@@ -35,12 +41,15 @@ final class TasksCommand extends ServerCommand {
 
     @Override
     void run(ConsoleApi console) {
-        if (awaited != null && stopped != null) {
-            throw new CommandException("Give either --wait or --stop, not both");
+        if (Stream.of(awaited, stopped, resumed).filter(Objects::nonNull).count() > 1) {
+            throw new CommandException("Give only one of --wait, --stop and --resume");
         }
         if (awaited != null) {
             TaskClient task = new TaskClient(console, queue.find(console, name), awaited, server, terminal);
             task.finish(task.show());
+        } else if (resumed != null) {
+            TaskClient task = new TaskClient(console, queue.findToChange(console, name), resumed, server, terminal);
+            task.finish(task.start());
         } else if (stopped != null) {
             stop(new TaskClient(console, queue.findToChange(console, name), stopped, server, terminal));
         } else {
@@ -63,8 +72,16 @@ final class TasksCommand extends ServerCommand {
     }
 
     private Table table(List<JsonNode> tasks) {
-        Table table =
-                new Table("ID", "ACTION", "STATUS", "SELECTED", "DONE", "SKIPPED", "UPDATED (" + zone.name() + ")");
+        Table table = new Table(
+                "ID",
+                "ACTION",
+                "STATUS",
+                "SELECTED",
+                "DONE",
+                "SKIPPED",
+                "UPDATED (" + zone.name() + ")",
+                "USER",
+                "CONDITIONS");
         for (JsonNode json : tasks) {
             TaskState task = new TaskState(json);
             table.add(
@@ -74,7 +91,9 @@ final class TasksCommand extends ServerCommand {
                     task.count("selected"),
                     task.count("done"),
                     task.skipped(),
-                    zone.cell(task.progressed()));
+                    zone.cell(task.progressed()),
+                    json.path("user").asString(""),
+                    json.path("conditions").asString(""));
         }
         return table;
     }

@@ -71,14 +71,19 @@ public final class Losses {
      */
     public static @Nullable String ofArchive(Queue present, QueueDefinition declared, EngineServices engine) {
         Duration period = engine.beans().getBean(ArchivePolicy.class).periodOf(declared);
-        long affected = engine.beans().getBean(ArchiveService.class).usage(List.of(present)).values().stream()
-                .filter(usage -> !period.isZero() && usage.period() > period.toMillis())
-                .mapToLong(ArchiveUsage::messages)
-                .sum();
+        long affected = keptLongerThan(period, present, engine.beans().getBean(ArchiveService.class));
         return affected == 0
                 ? null
                 : "archived messages older than %d seconds are deleted. The archive has %s"
                         .formatted(period.toSeconds(), messages(affected));
+    }
+
+    /** How many archived messages a new period would delete earlier than the present one. */
+    public static long keptLongerThan(Duration period, Queue present, ArchiveService archives) {
+        return archives.usage(List.of(present)).values().stream()
+                .filter(usage -> !period.isZero() && usage.period() > period.toMillis())
+                .mapToLong(ArchiveUsage::messages)
+                .sum();
     }
 
     static boolean shortens(Queue present, QueueDefinition declared) {

@@ -45,9 +45,14 @@ public final class AdminRoutes {
     /** A selection changes no message, and a viewer needs one for an export. */
     private static final RequestMatcher SELECTIONS = pathPattern(HttpMethod.POST, "/_polyqueue/queues/*/selections");
 
+    /** Nor does a preview. */
+    private static final RequestMatcher PREVIEWS = pathPattern("/_polyqueue/{kind:queues|topics}/*/previews/**");
+
     /** The {@link #CHANGES} that need an operator. */
-    public static final RequestMatcher WRITES =
-            request -> CHANGES.matches(request) && !PLANS.matches(request) && !SELECTIONS.matches(request);
+    public static final RequestMatcher WRITES = request -> CHANGES.matches(request)
+            && !PLANS.matches(request)
+            && !SELECTIONS.matches(request)
+            && !PREVIEWS.matches(request);
 
     private AdminRoutes() {}
 }

@@ -143,15 +143,6 @@ public class AuditLog {
      *     {@link ConditionRedactor}
      */
     public static String origin(String caller, QueueKey queue, String name, Map<String, String> parameters) {
-        String filter = new TreeMap<>(parameters)
-                .entrySet().stream()
-                        .filter(each -> !PARAMETERS.contains(each.getKey()))
-                        .limit(MAX_FILTER_CONDITIONS)
-                        .map(each -> safe(
-                                Condition.isParameter(each.getKey())
-                                        ? Condition.parse(each.getValue()).toString()
-                                        : each.getKey() + "=" + each.getValue()))
-                        .collect(Collectors.joining("&"));
         String group = parameters.get("group");
         return "%s queue=%s api=%s account=%s region=%s%s filter=%s"
                 .formatted(
@@ -161,7 +152,21 @@ public class AuditLog {
                         safe(queue.account()),
                         safe(queue.region()),
                         group == null ? "" : " group=" + safe(group),
-                        filter.isEmpty() ? "all" : filter);
+                        conditions(parameters));
+    }
+
+    /** @param parameters as for {@link #origin} */
+    public static String conditions(Map<String, String> parameters) {
+        String filter = new TreeMap<>(parameters)
+                .entrySet().stream()
+                        .filter(each -> !PARAMETERS.contains(each.getKey()))
+                        .limit(MAX_FILTER_CONDITIONS)
+                        .map(each -> safe(
+                                Condition.isParameter(each.getKey())
+                                        ? Condition.parse(each.getValue()).toString()
+                                        : each.getKey() + "=" + each.getValue()))
+                        .collect(Collectors.joining("&"));
+        return filter.isEmpty() ? "all" : filter;
     }
 
     @EventListener

@@ -99,7 +99,7 @@ class FailingServerTest {
     void aRefusalIsFinal(int status, String code, boolean isUnknown) {
         String refusal = "%d {\"code\": \"%s\", \"detail\": \"Because\"}".formatted(status, code);
 
-        String printed = run(List.of(refusal), "pause", "q").expect(1);
+        String printed = run(List.of(refusal), "resume", "q").expect(1);
 
         assertThat(printed).contains("Because");
         assertThat(printed.contains("may or may not")).isEqualTo(isUnknown);
@@ -112,12 +112,12 @@ class FailingServerTest {
                 "503 {\"code\": \"Unavailable\", \"detail\": \"The disk is full\"}",
                 "409 {\"code\": \"OutcomeUnknown\", \"detail\": \"Not repeated\"}");
 
-        assertThat(run(script, "pause", "q").expect(1)).containsSubsequence("The disk is full", "Not repeated");
+        assertThat(run(script, "resume", "q").expect(1)).containsSubsequence("The disk is full", "Not repeated");
     }
 
     @Test
     void onAFullDiskAChangeIsSentOnceWithoutAKey() {
-        assertThat(run(List.of("507 {\"code\": \"KeyNotStored\"}", DROP), "pause", "q")
+        assertThat(run(List.of("507 {\"code\": \"KeyNotStored\"}", DROP), "resume", "q")
                         .expect(1))
                 .contains("may or may not");
         assertThat(keys).hasSize(2).endsWith("null");

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkPlan;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.bulk.TaskOrigin;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +46,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Deleting, releasing and redriving messages that somebody has seen, without receiving them. */
 class BulkTasksIT {
+
+    private static final TaskOrigin ORIGIN = new TaskOrigin("a test", null, Map.of(), null);
 
     private static final int HOUR = 3_600_000;
 
@@ -290,19 +295,23 @@ class BulkTasksIT {
         assertThat(back.receiveCount()).isEqualTo(1);
     }
 
+    private static BulkPlan.Step step(List<MessagePosition> messages) {
+        return new BulkPlan.Step(messages, BulkResult.NOTHING);
+    }
+
     @Test
     void aTaskChangesAllSelectedMessagesInSteps() {
         Queue queue = engine.standard();
         for (int i = 0; i < 12; i++) {
             engine.send(queue, "0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
         }
-        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null, "a test");
+        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null, ORIGIN, false);
         List<MessagePosition> seen = engine.positions(queue, queue.primary());
-        tasks.select(task, seen.subList(0, 50), 0, false);
-        tasks.select(task, List.of(), 0, false);
-        tasks.select(task, seen.subList(50, 120), 0, false);
+        tasks.select(task, step(seen.subList(0, 50)), false);
+        tasks.select(task, step(List.of()), false);
+        tasks.select(task, step(seen.subList(50, 120)), false);
         assertThat(tasks.start(task.id(), null)).as("before all are selected").isFalse();
-        tasks.selected(task);
+        tasks.selected(task, null);
         receive(queue, 1);
 
         assertThat(tasks.start(task.id(), null)).isTrue();
@@ -317,9 +326,9 @@ class BulkTasksIT {
     void aTaskRespectsItsRateAndLeavesTheRemainingMessagesWhenCancelled() {
         Queue queue = engine.standard();
         engine.send(queue, "1", "2", "3", "4", "5");
-        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1, "a test");
-        tasks.select(task, engine.positions(queue, queue.primary()), 0, false);
-        tasks.selected(task);
+        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1, ORIGIN, false);
+        tasks.select(task, step(engine.positions(queue, queue.primary())), false);
+        tasks.selected(task, null);
         tasks.start(task.id(), null);
         await().until(() -> tasks.find(task.id()).orElseThrow().result().done() > 0);
 

@@ -12,6 +12,7 @@ import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.bulk.TaskOrigin;
 import dev.polyqueue.engine.function.CreatedFunction;
 import dev.polyqueue.engine.function.CreatedFunctionService;
 import dev.polyqueue.engine.function.EventSourceMapping;
@@ -377,8 +378,14 @@ class RowLocksIT {
         @Test
         void aBulkTaskThatAnotherServerCancelsDoesNotStart() {
             Queue queue = engine.standard();
-            BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, null, "a test");
-            bulkTasks.selected(task);
+            BulkTask task = bulkTasks.create(
+                    queue,
+                    queue.primary(),
+                    BulkAction.DELETE,
+                    null,
+                    new TaskOrigin("a test", null, Map.of(), null),
+                    false);
+            bulkTasks.selected(task, null);
 
             assertThat(after(
                             "UPDATE bulk_task SET status = 'CANCELLED'" + ofAccount,

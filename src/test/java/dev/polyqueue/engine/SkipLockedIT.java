@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.QueueVariant.Route;
 import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkPlan;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.bulk.TaskOrigin;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.NewMessage;
@@ -33,6 +35,7 @@ import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.awaitility.core.ThrowingRunnable;
@@ -231,9 +234,10 @@ class SkipLockedIT {
     void aBulkTaskThatAnotherServerIsWorkingOnIsSkipped() {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b", "c");
-        BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, 1, "a test");
-        bulkTasks.select(task, engine.positions(queue, queue.primary()), 0, false);
-        bulkTasks.selected(task);
+        BulkTask task = bulkTasks.create(
+                queue, queue.primary(), BulkAction.DELETE, 1, new TaskOrigin("a test", null, Map.of(), null), false);
+        bulkTasks.select(task, new BulkPlan.Step(engine.positions(queue, queue.primary()), BulkResult.NOTHING), false);
+        bulkTasks.selected(task, null);
         bulkTasks.start(task.id(), null);
 
         assertSkippedWhileLocked("bulk_task", task.id());

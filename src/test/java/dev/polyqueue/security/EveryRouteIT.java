@@ -153,7 +153,9 @@ class EveryRouteIT {
                 .filter(route ->
                         route.api() != null || !route.request().method().equals("GET"))
                 .filter(route -> !route.request().target().equals("/_polyqueue/queue-file/plan"))
-                .filter(route -> !route.request().target().matches("/_polyqueue/queues/[^/]+/selections(\\?.*)?"))
+                .filter(route -> !route.request()
+                        .target()
+                        .matches("/_polyqueue/(queues|topics)/[^/]+/(selections|previews/[^?]+)(\\?.*)?"))
                 .filter(route -> !route.request().body().contains("GetCallerIdentity"))
                 .toList();
     }

@@ -14,6 +14,10 @@ public enum BulkAction {
     /** Send archived messages to their consumer group again, as new messages. */
     REPLAY;
 
+    public boolean deletes() {
+        return this == DELETE || this == DELETE_ARCHIVED;
+    }
+
     public boolean isOnArchive() {
         return this == DELETE_ARCHIVED || this == REPLAY;
     }

@@ -91,8 +91,7 @@ class BulkActionRunner {
             ActionMemory memory) {
         Queue queue = operation.queue();
         boolean inDeadLetterGroup = operation.consumerGroup().isDeadLetterGroup();
-        DestinationResolver destinations =
-                context.destinations(queue, inDeadLetterGroup ? queue.key().name() : null);
+        DestinationResolver destinations = context.destinations(queue, operation.onlyDestination());
         BulkStep step = switch (operation.action()) {
             case SELECT -> throw new IllegalArgumentException("A selection has no action");
             case DELETE -> delete(operation, Queued.all(messages), now);
@@ -138,7 +137,7 @@ class BulkActionRunner {
     }
 
     /** The current positions of those messages that are locked. */
-    private static List<Queued> inOrder(List<Queued> messages, Map<Long, Queued> locked) {
+    static List<Queued> inOrder(List<Queued> messages, Map<Long, Queued> locked) {
         return messages.stream()
                 .map(message -> locked.get(message.id()))
                 .filter(Objects::nonNull)
@@ -161,11 +160,6 @@ class BulkActionRunner {
                 new BulkResult(done, messages.size() - done, 0));
     }
 
-    /** A redrive leaves a message in flight to its consumer, unless it is named. */
-    private static long visibleBy(BulkOperation operation, long now) {
-        return operation.evenIfReceived() ? Long.MAX_VALUE : now;
-    }
-
     /** Returns messages from a standard queue's dead-letter group to the consumer group that they came from. */
     private BulkStep returnToConsumerGroup(BulkOperation operation, List<Queued> messages, long now) {
         Queue queue = operation.queue();
@@ -176,7 +170,7 @@ class BulkActionRunner {
         }
         List<Queued> locked = inOrder(messages, locker.lock(operation, messages, now));
         List<Moved> moved = selected.returnToConsumerGroup(
-                queue, operation.consumerGroup().id(), target.get(), locked, visibleBy(operation, now), now);
+                queue, operation.consumerGroup().id(), target.get(), locked, operation.visibleBy(now), now);
         replays.recordRedriven(moved, now);
         BulkStep step = step(messages, locked, moved.stream().map(Moved::id).collect(Collectors.toSet()));
         return new BulkStep(step.done(), moved, step.result());
@@ -196,7 +190,7 @@ class BulkActionRunner {
         List<MoveCandidate> movable = new ArrayList<>();
         int withoutSource = 0;
         long bytes = 0;
-        for (MoveCandidate message : transfer.findMovable(queue, from, current, visibleBy(operation, now))) {
+        for (MoveCandidate message : transfer.findMovable(queue, from, current, operation.visibleBy(now))) {
             if (destinations.find(message.source()).isEmpty()) {
                 withoutSource++;
             } else if (!transfer.isTooLarge(message)) {

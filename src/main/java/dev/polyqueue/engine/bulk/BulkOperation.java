@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer group that holds the selected messages, and the action to apply.
@@ -19,5 +20,16 @@ record BulkOperation(
         return queues.find(task.queue())
                 .flatMap(queue -> queue.consumerGroup(task.group())
                         .map(group -> new BulkOperation(queue, group, task.action(), task.createdAt(), false)));
+    }
+
+    /** The name of the queue that a redrive moves all messages to; null if each returns to its own source. */
+    @Nullable
+    String onlyDestination() {
+        return consumerGroup.isDeadLetterGroup() ? queue.key().name() : null;
+    }
+
+    /** A redrive leaves a message in flight to its consumer, unless it is named. */
+    long visibleBy(long now) {
+        return evenIfReceived ? Long.MAX_VALUE : now;
     }
 }

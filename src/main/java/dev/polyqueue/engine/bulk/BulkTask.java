@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param progressedAt the time of the latest progress, by the same clock
  * @param selected the number of messages
  * @param result the outcome so far
- * @param filter the search of a task that only {@linkplain BulkAction#SELECT selects}; otherwise empty
  * @param failure why its messages could not be selected; null if there is no particular reason
+ * @param preview what {@link BulkTaskService#selected} has stored, until the task is started
  */
 public record BulkTask(
         String id,
@@ -29,8 +29,24 @@ public record BulkTask(
         long progressedAt,
         long selected,
         BulkResult result,
-        Map<String, String> filter,
-        @Nullable String failure) {
+        TaskOrigin origin,
+        @Nullable String failure,
+        @Nullable String preview) {
+
+    /** The conditions that select its messages, without message content. */
+    public Map<String, String> filter() {
+        return origin.filter();
+    }
+
+    /** The number of selected messages that it has neither changed nor skipped. */
+    public long remaining() {
+        return selected - result.total();
+    }
+
+    /** Whether it is a stopped replay. Any other action can simply be repeated, because it finds only the rest. */
+    public boolean isResumable() {
+        return action == BulkAction.REPLAY && status == Status.CANCELLED && result.done() > 0;
+    }
 
     public enum Status {
         /** More messages may be selected. */

@@ -59,6 +59,9 @@ class BulkTaskEntity implements Task {
     /** Who has asked for what, for the audit log. In a task that only selects, its owner. */
     private String origin;
 
+    private String userName;
+    private String owner;
+    private String preview;
     private String failure;
 
     @Convert(converter = JsonMapConverter.class)
@@ -69,9 +72,11 @@ class BulkTaskEntity implements Task {
     protected BulkTaskEntity() {}
 
     /** A task whose messages are selected next. */
-    BulkTaskEntity(BulkOperation operation, Integer perSecond, String origin, Map<String, String> filter, Instant now) {
-        this.filter = filter;
-        this.origin = origin;
+    BulkTaskEntity(BulkOperation operation, Integer perSecond, TaskOrigin origin, Instant now) {
+        this.filter = origin.filter();
+        this.origin = origin.description();
+        this.userName = origin.user();
+        this.owner = origin.previewer();
         this.id = UUID.randomUUID().toString();
         this.queueId = operation.queue().id();
         this.queueKey = operation.queue().key();
@@ -84,18 +89,27 @@ class BulkTaskEntity implements Task {
     }
 
     /** Adds to the number of selected messages, and returns how many of the previous ones were not skipped. */
-    long select(int messages, int spared, Instant now) {
-        long before = selected - skipped;
+    long select(long messages, BulkResult spared, Instant now) {
+        long before = stored();
         progressedAt = now;
-        selected += messages + spared;
-        skipped += spared;
+        selected += messages + spared.total();
+        skipped += spared.skipped();
+        withoutSource += spared.withoutSource();
         return before;
     }
 
-    /** Corrects the counts of a finished selection. */
-    void recount(long messages, long skipped) {
-        selected = messages;
-        this.skipped = skipped;
+    /** Replaces the messages that are stored so far, which sorting has made fewer. */
+    void recount(long messages, BulkResult spared, Instant now) {
+        select(messages - stored(), spared, now);
+    }
+
+    private long stored() {
+        return selected - skipped - withoutSource;
+    }
+
+    void finishSelection(String description, Instant now) {
+        preview = description;
+        enter(Status.SELECTED, now);
     }
 
     void enter(Status next, Instant now) {
@@ -111,6 +125,8 @@ class BulkTaskEntity implements Task {
     /** @param rate messages per second, or null to keep the task's rate */
     void start(Integer rate, Instant now) {
         perSecond = rate == null ? perSecond : rate;
+        owner = null;
+        preview = null;
         enter(Status.RUNNING, now);
     }
 
@@ -158,7 +174,8 @@ class BulkTaskEntity implements Task {
                 progressedAt.toEpochMilli(),
                 selected,
                 new BulkResult(done, skipped, withoutSource),
-                filter,
-                failure);
+                new TaskOrigin(origin, userName, filter, owner),
+                failure,
+                preview);
     }
 }

@@ -64,8 +64,7 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
             return false;
         }
         int limit = (int) Math.min(MAX_PER_STEP, allowance);
-        long remaining = task.selected() - task.result().total();
-        List<MessagePosition> next = selected.next(task.id(), task.action().isOnArchive(), remaining, limit);
+        List<MessagePosition> next = selected.next(task.id(), task.action().isOnArchive(), task.remaining(), limit);
         try (ActionMemory memory = actionRunner.newMemory()) {
             BulkResult result =
                     actionRunner.apply(operation, next, now, context, memory).result();

@@ -19,7 +19,7 @@ import org.springframework.data.jpa.repository.QueryHints;
 
 interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
 
-    List<BulkTaskEntity> findByQueueIdAndActionNotOrderByCreatedAtDescIdAsc(
+    List<BulkTaskEntity> findByQueueIdAndActionNotAndOwnerIsNullOrderByCreatedAtDescIdAsc(
             long queueId, BulkAction action, Limit limit);
 
     /** The newest first. */
@@ -27,6 +27,15 @@ interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
             select id from BulkTaskEntity where queueId = :queueId and action = :action and origin = :origin
             order by createdAt desc, id""")
     List<String> findIds(long queueId, BulkAction action, String origin);
+
+    /** The newest first. */
+    @Query("select id from BulkTaskEntity where queueId = :queueId and owner = :owner order by createdAt desc, id")
+    List<String> findPreviewIds(long queueId, String owner);
+
+    /** Spares a preview that has been started meanwhile. */
+    @Modifying
+    @Query("delete from BulkTaskEntity where id in :ids and owner = :owner")
+    void deletePreviews(List<String> ids, String owner);
 
     @Query("select id from BulkTaskEntity where status = RUNNING order by createdAt, id")
     List<String> findRunningIds();

@@ -4,7 +4,6 @@ import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.message.search.MessagePosition;
-import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,10 +34,11 @@ import org.springframework.transaction.annotation.Transactional;
 public class BulkTaskService {
 
     private static final int MAX_TRIES = 50;
+    private static final int MAX_PER_STEP = 1_000;
     private static final Duration KEPT = Duration.ofDays(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-    /** Nobody deletes a selection, so each queue keeps only this many for each user. */
+    /** Nobody deletes a selection, so each queue keeps only this many for each user, and as many previews. */
     private static final int MAX_SELECTIONS = 20;
 
     /** About what a selection stores for each message, besides the name of its message group. */
@@ -101,7 +102,7 @@ public class BulkTaskService {
         long requestedAt = clocks.service().now();
         int tries = 0;
         while (result.total() < messages.size()) {
-            List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
+            List<MessagePosition> next = firstStep(messages.subList((int) result.total(), messages.size()));
             BulkOperation operation = new BulkOperation(current, consumerGroup, action, requestedAt, evenIfReceived);
             Optional<BulkStep> step = runner.tryStep(
                     context -> actionRunner.apply(operation, next, clocks.now(queue.account()), context, memory));
@@ -116,24 +117,54 @@ public class BulkTaskService {
                         .filter(found -> found.consumerGroup(consumerGroup.id()).isPresent())
                         .orElse(null);
                 if (current == null) {
-                    return result.plus(new BulkResult(0, next.size(), 0));
+                    return result.plus(new BulkResult(0, messages.size() - result.total(), 0));
                 }
             }
         }
         return result;
     }
 
+    /** The messages that one transaction reads or changes. */
+    static List<MessagePosition> firstStep(List<MessagePosition> messages) {
+        return messages.subList(0, Math.min(messages.size(), MAX_PER_STEP));
+    }
+
     /**
-     * Creates a task whose messages are selected next.
+     * Creates a task whose messages are selected next. A preview replaces its owner's oldest one in the queue, if there
+     * are too many.
      *
      * @param perSecond maximum number of messages per second, or null for no limit
-     * @param origin see {@link dev.polyqueue.engine.task.TaskEndedEvent}
+     * @param forViewer see {@link #select}
      * @throws QueueNotFoundException if the queue was deleted meanwhile
+     * @throws ScanAbortedException if there is no room for a viewer's preview
      */
     @Transactional
     public BulkTask create(
-            Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond, String origin) {
-        return save(queue, consumerGroup, action, perSecond, origin, Map.of());
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            BulkAction action,
+            @Nullable Integer perSecond,
+            TaskOrigin origin,
+            boolean forViewer) {
+        if (forViewer) {
+            space.require(action, true, origin.toString().length());
+        }
+        String owner = origin.previewer();
+        List<String> oldest = owner == null ? List.of() : oldest(repository.findPreviewIds(queue.id(), owner));
+        if (owner != null && !oldest.isEmpty()) {
+            repository.deletePreviews(oldest, owner);
+        }
+        return save(queue, consumerGroup, action, perSecond, origin);
+    }
+
+    private static List<String> oldest(List<String> newestFirst) {
+        return newestFirst.stream().skip(MAX_SELECTIONS - 1).toList();
+    }
+
+    /** Deletes a user's preview, unless it has been started. */
+    @Transactional
+    public void discard(String id, String owner) {
+        repository.deletePreviews(List.of(id), owner);
     }
 
     /**
@@ -149,10 +180,8 @@ public class BulkTaskService {
     public BulkTask createSelection(
             Queue queue, ConsumerGroup consumerGroup, String owner, Map<String, String> filter, boolean forViewer) {
         space.require(BulkAction.SELECT, forViewer, filter.toString().length());
-        repository.deleteAllByIdInBatch(repository.findIds(queue.id(), BulkAction.SELECT, owner).stream()
-                .skip(MAX_SELECTIONS - 1)
-                .toList());
-        return save(queue, consumerGroup, BulkAction.SELECT, null, owner, filter);
+        repository.deleteAllByIdInBatch(oldest(repository.findIds(queue.id(), BulkAction.SELECT, owner)));
+        return save(queue, consumerGroup, BulkAction.SELECT, null, new TaskOrigin(owner, null, filter, null));
     }
 
     private BulkTask save(
@@ -160,13 +189,12 @@ public class BulkTaskService {
             ConsumerGroup consumerGroup,
             BulkAction action,
             @Nullable Integer perSecond,
-            String origin,
-            Map<String, String> filter) {
+            TaskOrigin origin) {
         BulkOperation operation =
                 new BulkOperation(queue, consumerGroup, action, clocks.service().now(), false);
         try {
             return repository
-                    .saveAndFlush(new BulkTaskEntity(operation, perSecond, origin, filter, now()))
+                    .saveAndFlush(new BulkTaskEntity(operation, perSecond, origin, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException _) {
             throw new QueueNotFoundException();
@@ -176,12 +204,12 @@ public class BulkTaskService {
     /**
      * Adds messages to a task; false if it was cancelled.
      *
-     * @param skipped the number of further messages, which count as selected and as skipped
      * @param forViewer whether its user may only read, and so gets less disk space
      * @throws ScanAbortedException if there is no room for them
      */
     @Transactional
-    public boolean select(BulkTask task, List<MessagePosition> messages, int skipped, boolean forViewer) {
+    public boolean select(BulkTask task, BulkPlan.Step step, boolean forViewer) {
+        List<MessagePosition> messages = step.positions();
         if (!messages.isEmpty()) {
             long bytes = messages.stream()
                     .mapToLong(message -> POSITION_BYTES
@@ -190,29 +218,11 @@ public class BulkTaskService {
             space.require(task.action(), forViewer, bytes);
         }
         return change(task.id(), Set.of(Status.SELECTING), entity -> {
-            long before = entity.select(messages.size(), skipped, now());
+            long before = entity.select(messages.size(), step.skipped(), now());
             if (!messages.isEmpty()) {
                 selected.add(task.id(), before, messages);
             }
         });
-    }
-
-    /**
-     * Marks the messages that a replay will skip, before they are selected. The replay checks again what can change
-     * meanwhile, but the user sees this count first.
-     *
-     * @param evenIfRemoved whether to replay messages whose latest replay an operator has removed
-     */
-    @Transactional
-    public List<MessagePosition> markLeftOut(BulkTask replay, List<MessagePosition> messages, boolean evenIfRemoved) {
-        List<Archived> archived = Archived.all(messages);
-        Set<Long> leftOut = BulkOperation.of(replay, queues)
-                .map(operation -> replays.leftOut(operation, archived, evenIfRemoved))
-                .orElse(Set.of());
-        return archived.stream()
-                .<MessagePosition>map(message ->
-                        leftOut.contains(message.originId()) ? SelectedMessageRepository.leftOut(message) : message)
-                .toList();
     }
 
     /** The given IDs, and the origins of those that belong to replays in a consumer group or its dead letters. */
@@ -221,17 +231,29 @@ public class BulkTaskService {
         return replays.withQueuedOrigins(queue, consumerGroup, ids);
     }
 
-    /** Reports that all messages are selected. */
+    /** Once all messages are selected, makes one of each archived message and its replays, in the plan too. */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
-    public void selected(BulkTask task) {
+    public void sortByOrigin(BulkTask task, BulkPlan plan) {
         change(task.id(), Set.of(Status.SELECTING), entity -> {
-            if (task.action() == BulkAction.REPLAY
-                    || (task.action() == BulkAction.DELETE_ARCHIVED && selected.hasReplays(task.id()))) {
+            if (task.action() == BulkAction.REPLAY || plan.hasMarks() || selected.hasReplays(task.id())) {
                 SelectedMessageRepository.Sorted sorted = selected.sortByOrigin(task.id());
-                entity.recount(sorted.selected(), sorted.skipped());
+                BulkResult spared = sorted.left().entrySet().stream()
+                        .map(each -> each.getKey().result(each.getValue()))
+                        .reduce(BulkResult.NOTHING, BulkResult::plus);
+                entity.recount(sorted.taken(), spared, now());
+                TransactionRunner.afterCommit(() -> plan.recount(sorted));
             }
-            entity.enter(Status.SELECTED, now());
         });
+    }
+
+    /**
+     * Reports that a task can be started.
+     *
+     * @param preview describes its effect, without message content; null unless it is a preview
+     */
+    @Transactional
+    public void selected(BulkTask task, @Nullable String preview) {
+        change(task.id(), Set.of(Status.SELECTING), entity -> entity.finishSelection(preview, now()));
     }
 
     /** Fails a task whose selection cannot be completed. The selected messages stay unchanged. */
@@ -241,16 +263,25 @@ public class BulkTaskService {
     }
 
     /**
-     * Starts a task; false if its messages are not selected yet, or it was started or cancelled before.
+     * Starts a task, or continues a stopped replay. False for any other that is not waiting for its start.
      *
      * @param perSecond maximum number of messages per second, or null to keep the task's rate
      */
     @Transactional
     public boolean start(String id, @Nullable Integer perSecond) {
-        return change(id, Set.of(Status.SELECTED), entity -> {
+        Optional<BulkTaskEntity> ready = repository
+                .findForUpdateByIdAndStatusIn(id, Set.of(Status.SELECTED, Status.CANCELLED))
+                .filter(entity -> isReady(entity.toBulkTask()));
+        ready.ifPresent(entity -> {
             entity.start(perSecond, now());
             runner.wake();
         });
+        return ready.isPresent();
+    }
+
+    /** Earlier versions delete the messages of a stopped task. */
+    private boolean isReady(BulkTask task) {
+        return task.status() == Status.SELECTED || (task.isResumable() && selected.count(task.id()) > 0);
     }
 
     /** Stops a task. Completed steps are not undone. */
@@ -300,11 +331,12 @@ public class BulkTaskService {
         return selected.held(selection.id(), ids);
     }
 
-    /** The tasks of a queue, the newest first, without those that only select. */
+    /** The tasks of a queue, the newest first, without selections and previews. */
     @Transactional(readOnly = true)
     public List<BulkTask> latest(Queue queue, int limit) {
         return repository
-                .findByQueueIdAndActionNotOrderByCreatedAtDescIdAsc(queue.id(), BulkAction.SELECT, Limit.of(limit))
+                .findByQueueIdAndActionNotAndOwnerIsNullOrderByCreatedAtDescIdAsc(
+                        queue.id(), BulkAction.SELECT, Limit.of(limit))
                 .stream()
                 .map(BulkTaskEntity::toBulkTask)
                 .toList();

@@ -67,7 +67,7 @@ class MessageReplayer {
      */
     BulkStep replay(BulkOperation operation, List<Archived> messages, ActionMemory reserved) {
         Map<Long, Long> sizes = repository.lock(operation, messages);
-        Set<Long> replayed = new HashSet<>(policy.heldBack(operation, messages));
+        Set<Long> replayed = new HashSet<>(policy.heldBack(operation, messages).keySet());
         sizes.values().removeIf(size -> size > memory.maxMessageBytes());
         List<Archived> chosen = new ArrayList<>();
         long bytes = 0;

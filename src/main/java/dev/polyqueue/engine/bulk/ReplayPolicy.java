@@ -12,8 +12,10 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -44,11 +46,14 @@ class ReplayPolicy {
     }
 
     /** The origins that must not be sent now, because they would arrive twice or out of their FIFO order. */
-    Set<Long> heldBack(BulkOperation operation, List<Archived> messages) {
+    Map<Long, SkipReason> heldBack(BulkOperation operation, List<Archived> messages) {
         List<Candidate> candidates = replays.candidates(operation, messages);
-        Set<Long> origins = queuedOrSentSince(operation.requestedAt(), operation, candidates);
+        Map<Long, SkipReason> origins = new HashMap<>();
+        queuedOrSentSince(operation.requestedAt(), operation, candidates)
+                .forEach(origin -> origins.put(origin, SkipReason.REPLAY_WAITING));
         if (operation.queue().isFifo()) {
-            origins.addAll(replays.overtaken(operation, candidates));
+            replays.overtaken(operation, candidates)
+                    .forEach(origin -> origins.putIfAbsent(origin, SkipReason.OVERTAKEN));
         }
         return origins;
     }
@@ -67,14 +72,15 @@ class ReplayPolicy {
     }
 
     /**
-     * The origins that a task leaves out of its selection.
+     * The origins that a replay leaves out of its selection. It checks again what can change meanwhile.
      *
      * @param evenIfRemoved whether the user has asked for messages that an operator has removed
      */
-    Set<Long> leftOut(BulkOperation operation, List<Archived> messages, boolean evenIfRemoved) {
-        Set<Long> origins = heldBack(operation, messages);
+    Map<Long, SkipReason> leftOut(BulkOperation operation, List<Archived> messages, boolean evenIfRemoved) {
+        Map<Long, SkipReason> origins = heldBack(operation, messages);
         if (!evenIfRemoved) { // second, so that a replay that is being removed is seen by one of the two
-            origins.addAll(archives.removed(operation.queue(), operation.consumerGroup(), Archived.origins(messages)));
+            archives.removed(operation.queue(), operation.consumerGroup(), Archived.origins(messages))
+                    .forEach(origin -> origins.putIfAbsent(origin, SkipReason.REPLAY_REMOVED));
         }
         return origins;
     }

@@ -48,6 +48,25 @@ class SelectedMessageLocker {
         return byId(locked.stream().map(Current::position));
     }
 
+    /** Like {@link #lock}, without the locks. */
+    Map<Long, Queued> find(BulkOperation operation, List<Queued> messages, long now) {
+        Map<Long, Queued> selected = byId(messages.stream());
+        List<Current> found =
+                operation.queue().isFifo() ? findFifo(operation, selected, now) : findStandard(operation, selected);
+        return byId(found.stream().map(Current::position));
+    }
+
+    private List<Current> findStandard(BulkOperation operation, Map<Long, Queued> selected) {
+        List<Current> found =
+                new ArrayList<>(meant(operation, selected, repository.follow(operation, selected.values())));
+        if (operation.evenIfReceived()) {
+            Map<Long, Queued> missing = new HashMap<>(selected);
+            found.forEach(message -> missing.remove(message.id()));
+            found.addAll(repository.search(operation, missing.values()));
+        }
+        return found;
+    }
+
     private static Map<Long, Queued> byId(Stream<Queued> messages) {
         return messages.collect(Collectors.toMap(Queued::id, message -> message, (first, _) -> first));
     }
@@ -93,6 +112,10 @@ class SelectedMessageLocker {
                 .flatMap(message ->
                         owners.stream().map(owner -> MessageGroupKey.of(queue, owner, message.messageGroup())))
                 .toList());
+        return findFifo(operation, selected, now);
+    }
+
+    private List<Current> findFifo(BulkOperation operation, Map<Long, Queued> selected, long now) {
         List<Current> meant = meant(operation, selected, repository.findFifo(operation, selected.values()));
         return operation.action() == BulkAction.RELEASE ? wholeBatches(operation, selected, meant, now) : meant;
     }

@@ -23,6 +23,7 @@ import dev.polyqueue.engine.message.store.PackedAttributes;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -137,31 +139,32 @@ class SelectedMessageRepository {
             WHERE task_id = :id AND message.id = ANY (:ids::int8[])
             """;
 
-    /** Takes the place of the number of replays in a selected position, to leave that message out. */
-    private static final int LEFT_OUT = -1;
-
     /**
      * Sorts a selection of archived messages by their order of sending, since they can finish in any order. Of a
-     * message and its replays, it keeps the one that finished first.
+     * message and its replays, it keeps the one that finished first, but prefers those that nobody has removed. It
+     * counts the origins by their {@link #mark}, with 1 for those that were replayed before and 0 for the others.
      */
-    private static final String SORT_BY_ORIGIN = MessageSql.expand("""
+    private static final String SORT_BY_ORIGIN =
+            MessageSql.expand("""
             WITH unsorted AS (DELETE FROM bulk_message WHERE task_id = :id RETURNING *),
             original AS MATERIALIZED (
               SELECT DISTINCT ON (message.origin) message.*
               FROM unsorted AS part,
                 unnest(part.buckets, part.visible_at, part.ids, part.sequences, part.message_groups)
                   AS message(replays, finished_at, id, sequence, origin)
-              ORDER BY message.origin, message.finished_at, message.id),
+              ORDER BY message.origin, message.replays = ${removed}, message.finished_at, message.id),
             sorted AS (
               INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups, last_receives)
               SELECT :id, min(number), array_agg(replays ORDER BY number), array_agg(finished_at ORDER BY number),
                      array_agg(id ORDER BY number), array_agg(sequence ORDER BY number),
                      array_agg(origin ORDER BY number), array_agg(0::int8) AS last_receives
               FROM (SELECT *, row_number() OVER (ORDER BY sequence, id) - 1 AS number
-                    FROM original WHERE replays <> ${leftOut}) AS numbered
+                    FROM original WHERE replays >= 0) AS numbered
               GROUP BY number / ${perRow})
-            SELECT count(*) AS selected, count(*) FILTER (WHERE replays = ${leftOut}) AS skipped FROM original
-            """, Map.of("leftOut", LEFT_OUT, "perRow", 1_000));
+            SELECT CASE WHEN replays < 0 THEN replays ELSE (replays > 0 OR origin <> id::text)::int4 END AS mark,
+                   count(*) AS messages
+            FROM original GROUP BY 1
+            """, Map.of("removed", mark(SkipReason.REMOVED), "perRow", 1_000));
 
     private static final String HAS_REPLAYS = """
             SELECT EXISTS (
@@ -173,9 +176,11 @@ class SelectedMessageRepository {
             SELECT before + cardinality(ids) FROM bulk_message WHERE task_id = :id ORDER BY before DESC LIMIT 1
             """;
 
+    /** Spares the tasks that are {@link BulkTask#isResumable}. */
     private static final String FORGET_MESSAGES = """
             DELETE FROM bulk_message WHERE task_id IN (
-              SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED'))
+              SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED')
+                AND NOT (status = 'CANCELLED' AND action = 'REPLAY' AND done > 0))
             """;
 
     private static final String FILE_BYTES =
@@ -183,8 +188,12 @@ class SelectedMessageRepository {
 
     private static final RowMapper<Long> ID = (row, _) -> row.getLong("id");
 
-    /** @param selected includes the skipped messages */
-    record Sorted(long selected, long skipped) {}
+    /**
+     * Numbers of origins.
+     *
+     * @param replayed those of the taken ones that were replayed before
+     */
+    record Sorted(long taken, long replayed, Map<SkipReason, Long> left) {}
 
     private final JdbcClient jdbc;
     private final DeliveryRepository deliveries;
@@ -228,9 +237,14 @@ class SelectedMessageRepository {
         };
     }
 
-    /** Marks an archived message that must not be replayed, so that {@link #sortByOrigin} skips it. */
-    static Archived leftOut(Archived message) {
-        return new Archived(LEFT_OUT, message.finishedAt(), message.id(), message.sequence(), message.originId());
+    /** Marks an archived message that the action must leave, so that {@link #sortByOrigin} skips it. */
+    static Archived leftOut(Archived message, SkipReason reason) {
+        return new Archived(mark(reason), message.finishedAt(), message.id(), message.sequence(), message.originId());
+    }
+
+    /** Takes the place of the number of replays in a selected position, until the selection is sorted. */
+    private static int mark(SkipReason reason) {
+        return -1 - reason.ordinal();
     }
 
     /** Whether any message in a selection of archived ones is a replay. If not, each has its own origin. */
@@ -239,10 +253,21 @@ class SelectedMessageRepository {
     }
 
     Sorted sortByOrigin(String taskId) {
-        return jdbc.sql(SORT_BY_ORIGIN)
-                .param("id", taskId)
-                .query((row, _) -> new Sorted(row.getLong("selected"), row.getLong("skipped")))
-                .single();
+        Map<Integer, Long> byMark = new HashMap<>();
+        jdbc.sql(SORT_BY_ORIGIN).param("id", taskId).query(row -> {
+            byMark.put(row.getInt("mark"), row.getLong("messages"));
+        });
+        long replayed = byMark.getOrDefault(1, 0L);
+        return new Sorted(
+                byMark.getOrDefault(0, 0L) + replayed,
+                replayed,
+                Stream.of(SkipReason.values())
+                        .collect(Collectors.toMap(reason -> reason, reason -> byMark.getOrDefault(mark(reason), 0L))));
+    }
+
+    /** How many messages a task has stored. */
+    long count(String taskId) {
+        return jdbc.sql(COUNT).param("id", taskId).query(Long.class).optional().orElse(0L);
     }
 
     /**
@@ -251,9 +276,7 @@ class SelectedMessageRepository {
      * @param remaining the number of messages that are not processed yet
      */
     List<MessagePosition> next(String taskId, boolean archived, long remaining, int limit) {
-        long stored =
-                jdbc.sql(COUNT).param("id", taskId).query(Long.class).optional().orElse(0L);
-        return after(taskId, archived, stored - remaining, limit);
+        return after(taskId, archived, count(taskId) - remaining, limit);
     }
 
     /** Those of the given message IDs that a task has selected. */

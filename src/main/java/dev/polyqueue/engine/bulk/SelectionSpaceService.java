@@ -40,7 +40,7 @@ class SelectionSpaceService {
         long room = forViewer ? disk.lastingRoomForSelections() : disk.roomForSelections(archived.limit());
         long share = room / SHARES;
         long margin = Math.min(share, MAX_MARGIN_BYTES) * (forViewer ? 2 : 1);
-        boolean fits = action == BulkAction.SELECT
+        boolean fits = action == BulkAction.SELECT || forViewer
                 ? wanted <= share * (forViewer ? 1 : 2) && disk.spare() >= margin
                 : wanted <= share * SHARES || archived.messages() == 0; // a delete must work on a full disk
         if (!fits) {

@@ -56,6 +56,13 @@ public final class Attempts {
         return move < 0 ? null : all.subList(startOfStay(all, move), move);
     }
 
+    /** Whether a consumer has deleted a dead letter in its former queue, but too late. */
+    public boolean wasFinishedBeforeLatestMove() {
+        List<DeliveryAttempt> failed = beforeLatestMove();
+        return failed != null
+                && failed.stream().anyMatch(attempt -> attempt.evidence() == DeliveryAttempt.Evidence.LATE_DELETE);
+    }
+
     /** What the message had when it arrived in its current queue, which for a dead letter is its cause. */
     public Attempts onArrival() {
         List<DeliveryAttempt> all = entries();

@@ -2,7 +2,6 @@ package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -13,13 +12,6 @@ import org.springframework.transaction.annotation.Transactional;
 /** Pauses and resumes queues. Claims read the pause in the database, so it holds on all servers from its commit. */
 @Service
 public class PauseService {
-
-    /**
-     * The messages that a pause holds back.
-     *
-     * @param firstExpiry epoch milliseconds on the account's clock; null if there is no message
-     */
-    public record Backlog(long messages, @Nullable Long firstExpiry) {}
 
     private final QueueService queues;
     private final PauseRepository repository;
@@ -44,7 +36,8 @@ public class PauseService {
                 .orElseThrow(QueueNotFoundException::new);
     }
 
-    private static boolean replaces(Pause pause, Pause old, Queue queue) {
+    /** Whether setting a pause ends another one. */
+    public static boolean replaces(Pause pause, Pause old, Queue queue) {
         return Objects.equals(pause.consumerGroup(), old.consumerGroup())
                 || (queue.isWhollyPausedBy(pause) && queue.isWhollyPausedBy(old));
     }
@@ -61,12 +54,6 @@ public class PauseService {
                 .filter(queue -> !queue.pausesAt(clocks.now(queue.account())).isEmpty())
                 .map(Queue::outline)
                 .toList();
-    }
-
-    /** Reads all messages of the groups, so it takes long if there are millions. */
-    @Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
-    public Backlog backlog(Queue queue, List<ConsumerGroup> groups) {
-        return repository.backlog(queue, groups, clocks.now(queue.account()));
     }
 
     /**

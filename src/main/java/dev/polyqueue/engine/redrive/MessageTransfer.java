@@ -87,6 +87,18 @@ public class MessageTransfer {
     }
 
     /**
+     * Finds the first hidden message in each of some FIFO groups, behind which {@link #findMovable} finds none. All
+     * maps have sequence numbers by message group.
+     *
+     * @param after where to begin in a group, if not at its start
+     * @param until the groups, and where to end in each
+     */
+    public Map<String, Long> firstHidden(
+            Queue source, ConsumerGroup from, Map<String, Long> after, Map<String, Long> until, long now) {
+        return repository.firstHidden(source, from.id(), after, until, now);
+    }
+
+    /**
      * Moves messages that all have a destination. The message groups of a FIFO queue must be locked. Leaves out
      * messages of a standard queue that others are receiving.
      *

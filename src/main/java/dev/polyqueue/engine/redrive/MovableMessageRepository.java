@@ -10,8 +10,10 @@ import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.store.MessageSql;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -94,6 +96,18 @@ class MovableMessageRepository {
                 AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
             """);
 
+    private static final String FIRST_HIDDEN = """
+            SELECT wanted.message_group, hidden.sequence
+            FROM unnest(:messageGroup::text[], :afterSequence::int8[], :sequence::int8[])
+                 AS wanted(message_group, after, until)
+            CROSS JOIN LATERAL (
+              SELECT sequence FROM fifo_delivery
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = wanted.message_group AND sequence > wanted.after AND sequence <= wanted.until
+                AND visible_at > :now
+              ORDER BY sequence LIMIT 1) AS hidden
+            """;
+
     private static final String REMOVE = MessageSql.expand("""
             DELETE FROM delivery WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id, receive_count, first_received_at, sent_at, source,
@@ -157,6 +171,23 @@ class MovableMessageRepository {
                 .param("id", longs(visible, Queued::id))
                 .query((row, _) -> MoveCandidate.of(row))
                 .list();
+    }
+
+    /** See {@link MessageTransfer#firstHidden}. */
+    Map<String, Long> firstHidden(
+            Queue source, int consumerGroupId, Map<String, Long> after, Map<String, Long> until, long now) {
+        Map<String, Long> hidden = new HashMap<>();
+        jdbc.sql(FIRST_HIDDEN)
+                .param("queueId", source.id())
+                .param("consumerGroupId", consumerGroupId)
+                .param("messageGroup", texts(until.keySet(), group -> group))
+                .param("afterSequence", longs(until.keySet(), group -> after.getOrDefault(group, Long.MIN_VALUE)))
+                .param("sequence", longs(until.values(), Long::longValue))
+                .param("now", now)
+                .query(row -> {
+                    hidden.put(row.getString("message_group"), row.getLong("sequence"));
+                });
+        return hidden;
     }
 
     /** Locks the message groups of some messages, except those in use, and returns the locked ones. */

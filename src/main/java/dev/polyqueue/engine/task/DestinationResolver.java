@@ -23,7 +23,7 @@ public final class DestinationResolver {
      * @param destination the name of the only queue to move them to; null to return each to where it was dead-lettered
      *     from
      */
-    DestinationResolver(QueueCache queues, Queue source, @Nullable String destination) {
+    public DestinationResolver(QueueCache queues, Queue source, @Nullable String destination) {
         this.queues = queues;
         this.source = source;
         this.destination = destination;

@@ -195,6 +195,7 @@ class ActionScopeBrowserIT {
 
         pages.press("Skip");
         pages.seeTexts("dialog li", "a1", "a2", "a3");
+        pages.seeText("If you delete all 3: This cannot be undone. A consumer may be working on them.");
         pages.field("All 3").click();
         pages.picture("skip-batch");
         hide(queue, first, 700);

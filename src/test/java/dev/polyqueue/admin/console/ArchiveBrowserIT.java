@@ -127,7 +127,7 @@ class ArchiveBrowserIT {
         pages.see(By.partialLinkText("Archive")).click();
         pages.see(By.cssSelector("tr.archived"));
         pages.press("Replay all");
-        pages.seeText("except those that were removed in the console");
+        pages.seeText("because an operator has deleted it");
         pages.press("Cancel");
         deleteTicked("A message and its archived replays are deleted together. This cannot be undone.");
 

@@ -135,6 +135,16 @@ final class ArchivingQueue implements AutoCloseable {
         return oci != null ? path(rest + "?group=orders-dlq") : "/" + key.replace("orders", "dead") + rest;
     }
 
+    /** Like {@link #receive}, for the dead letters of a queue {@link #withOneAttempt}. They stay in flight. */
+    void holdDeadLetters() {
+        String source = key;
+        key = oci == null ? key.replace("orders", "dead") : key;
+        readsDeadLetterGroup = oci != null;
+        receive().forEach(held -> held.hide().accept(3_000));
+        key = source;
+        readsDeadLetterGroup = false;
+    }
+
     private static String withSource(Kind kind, String source) {
         return kind.file.replace("]}", ", {" + source + "}]}");
     }

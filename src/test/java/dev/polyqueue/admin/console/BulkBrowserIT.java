@@ -82,9 +82,9 @@ class BulkBrowserIT {
         pages.see(By.cssSelector("tr.inFlight"));
 
         pages.see(By.cssSelector(".selection .danger")).click();
-        pages.press("Delete");
 
-        pages.seeText("Deleted 0 messages. Skipped 1 that consumers had received, or that had been moved or deleted.");
+        pages.seeText("1 message will be skipped, because it has been received, moved or deleted since you chose it.");
+        assertThat(pages.see(By.cssSelector("dialog .main")).isEnabled()).isFalse();
         assertThat(client.bodies("contested")).containsExactly("a");
     }
 
@@ -97,7 +97,7 @@ class BulkBrowserIT {
         pages.see(CHOICE).click();
 
         pages.press("Redrive");
-        pages.seeText("1 message is in flight, and is left to its consumer.");
+        pages.seeText("1 message will be skipped, because it is in flight.");
         pages.press("Cancel");
         pages.see(By.cssSelector(".selection .danger")).click();
         pages.seeText("A consumer may be working on it.");

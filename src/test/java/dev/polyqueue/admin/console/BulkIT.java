@@ -155,7 +155,7 @@ class BulkIT {
             delimiter = '|',
             value = {
                 "/actions | {\"action\":\"destroy\",\"messages\":[\"0.1.1\"]} | action must be delete, release, redrive or replay",
-                "/actions | {\"action\":\"delete\",\"messages\":[]} | 1 to 1000 messages",
+                "/actions | {\"action\":\"delete\",\"messages\":[]} | 1 to 10000 messages",
                 "/actions | {\"action\":\"delete\",\"messages\":[\"x\"]} | must come from an earlier response",
                 "/tasks | {\"action\":\"delete\",\"perSecond\":0} | perSecond is 0, but must be between 1 and 1000000",
                 "/tasks?text=a | {\"action\":\"delete\"} | Unknown parameter text"

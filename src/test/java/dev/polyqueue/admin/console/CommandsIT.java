@@ -93,7 +93,7 @@ class CommandsIT {
                     .doesNotContain("recent");
 
             assertThat(command.apply("replay %s --until 5m --dry-run --zone UTC"))
-                    .containsPattern("Found 1 message to replay in the archive of .*, finished until .* UTC");
+                    .containsPattern("Found 1 message to replay in .*, finished until .* UTC");
             assertThat(command.apply("replay %s --since 5m -y")).endsWith("Replayed 1 message.\n");
             Path file = Files.writeString(
                     folder.resolve("export"),
@@ -260,9 +260,9 @@ class CommandsIT {
 
         assertThat(run(1, "delete orders")).contains("Found 2 messages to delete", "add --yes");
         assertThat(run(client, _ -> "n", "delete orders").expect(1)).endsWith("Nothing was changed.\n");
-        assertThat(json(client, "delete orders --dry-run -y").get("selected").intValue())
+        assertThat(json(client, "delete orders --dry-run -y").get("messages").intValue())
                 .isEqualTo(2);
-        assertThat(json(client, "tasks orders").findValuesAsString("status")).isSubsetOf("cancelled");
+        assertThat(json(client, "tasks orders")).isEmpty();
         assertThat(client.bodies("orders")).hasSize(2);
 
         UnaryOperator<String> slowPerson = question -> {
@@ -274,7 +274,7 @@ class CommandsIT {
         assertThat(run(client, slowPerson, "delete orders").expect(1))
                 .contains("Deleted 1 message.", "Skipped 1 message: in flight");
         assertThat(client.bodies("orders")).hasSize(2).contains("later");
-        assertThat(run(0, "delete orders --dry-run")).contains("Found 1 message ", "Not counting 1 to skip");
+        assertThat(run(0, "delete orders --dry-run")).contains("Found 1 message ", "1 message will be skipped");
     }
 
     @ParameterizedTest
@@ -393,13 +393,6 @@ class CommandsIT {
             }
         }
 
-        assertThat(printed)
-                .contains(
-                        "{\"id\": 4711}",
-                        "Redrove 1 message",
-                        "Imported 1 of 1",
-                        "Replayed 0",
-                        "outcome=removed",
-                        "Resumed");
+        assertThat(printed).contains("{\"id\": 4711}", "Redrove 1 message", "Imported 1 of 1", "Replayed 0", "Resumed");
     }
 }

@@ -37,7 +37,7 @@ import org.openqa.selenium.support.ui.ExpectedConditions;
 class EveryChangeBrowserIT {
 
     private static final Path CONSOLE = Path.of("src/main/resources/static/console");
-    private static final Pattern WRITE = Pattern.compile("\\w+\\(\\s*'(POST|PUT|PATCH|DELETE)'");
+    private static final Pattern WRITE = Pattern.compile("\\w+\\(\\s*'(POST|PUT|PATCH|DELETE)'(?!, `/previews/)");
     /** The last two log in and out, which {@code ConsoleAccessBrowserIT} walks. */
     private static final Set<String> MAY_FETCH = Set.of("api.js", "login.js", "session.js");
     /** Enough for a task that handles one message per second to outlast a test. */
@@ -46,7 +46,7 @@ class EveryChangeBrowserIT {
     private static final String LOST = "may or may not have made this change";
     /** The buttons that go away once the page shows their effect. */
     private static final Set<String> VANISHING =
-            Set.of("Resume", "Stop", "Freeze", "Back to real time", "Confirm", "Remove");
+            Set.of("Resume", "Stop", "Continue", "Freeze", "Back to real time", "Confirm", "Remove");
 
     @AutoClose
     private final ConsolePages pages = new ConsolePages(TestServer.shared());
@@ -145,6 +145,12 @@ class EveryChangeBrowserIT {
                     await().until(() ->
                             client.get(task).get("status").asString().equals("selected"));
                     client.post(task + "/start?perSecond=1", "");
+                    open(client.pathOf("orders"));
+                }),
+                walk("continue a replay", "Continue", () -> {
+                    client.createQueue("orders");
+                    client.change("PATCH", "/orders", "{'archive':'1d'}");
+                    PreviewIT.stopReplay(client, "orders");
                     open(client.pathOf("orders"));
                 }),
                 walk("redrive all", "Redrive", () -> {

@@ -27,7 +27,7 @@ class PauseBrowserIT {
         pages.open(client.pathOf("orders"));
 
         pages.press("Pause");
-        pages.seeText("Messages still expire after 4 days. The oldest of 2 messages expires in 11 hr 5");
+        pages.seeText("Messages still expire after 4 days. The oldest of 2 messages expires in 11 hours 5");
         pages.picture("pause-dialog");
         pages.fill("Resume after", "2h");
         pages.press("Pause");

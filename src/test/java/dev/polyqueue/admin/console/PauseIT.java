@@ -262,10 +262,11 @@ class PauseIT {
     }
 
     @Test
-    void theBacklogSaysWhenItsFirstMessageExpires() {
+    void thePreviewSaysWhenItsFirstMessageExpires() {
         client.clock("freeze", "");
         String standard = client.createQueue("orders");
-        assertThat(client.get("/orders/backlog")).hasToString("{\"messages\":0}");
+        assertThat(client.post("/orders/previews/pause", "{}").findValues("time"))
+                .isEmpty();
         Instant expiry = time("/now", client.get("/orders")).plus(Duration.ofDays(4));
         client.send(standard, "first");
         client.createFifoQueue("orders.fifo", "first");
@@ -273,9 +274,12 @@ class PauseIT {
         client.clock("advance", "{\"by\": \"1m\"}");
         client.send(standard, "second");
 
-        assertThat(client.get("/orders/backlog").at("/messages").asInt()).isEqualTo(2);
-        assertThat(time("/firstExpiry", client.get("/orders/backlog"))).isEqualTo(expiry);
-        assertThat(time("/firstExpiry", client.get("/orders.fifo/backlog"))).isEqualTo(expiry);
+        assertThat(client.post("/orders/previews/pause", "{}").at("/messages").asInt())
+                .isEqualTo(2);
+        assertThat(time("/notes/1/time", client.post("/orders/previews/pause", "{}")))
+                .isEqualTo(expiry);
+        assertThat(time("/notes/1/time", client.post("/orders.fifo/previews/pause", "{}")))
+                .isEqualTo(expiry);
     }
 
     @ParameterizedTest

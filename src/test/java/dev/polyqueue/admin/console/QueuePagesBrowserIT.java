@@ -95,6 +95,7 @@ class QueuePagesBrowserIT {
         createOrders();
         open("orders", group);
         pages.press("Purge");
+        pages.seeText("This deletes all messages");
 
         assertThat(pages.see(By.tagName("dialog")).getText())
                 .contains("Purge " + group + "?", kind + " “" + group + "”", "Type " + group + " to confirm");

@@ -9,6 +9,7 @@ import dev.polyqueue.admin.console.ArchivingQueue.Kind;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.bulk.TaskOrigin;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.testing.ServerPair;
@@ -359,7 +360,8 @@ class SelectionIT {
                 .find(tasks.find(id).orElseThrow().queue())
                 .orElseThrow();
         BulkTask selection = tasks.createSelection(stored, stored.primary(), "", Map.of(), false);
-        BulkTask delete = tasks.create(stored, stored.primary(), BulkAction.DELETE, null, "");
+        BulkTask delete = tasks.create(
+                stored, stored.primary(), BulkAction.DELETE, null, new TaskOrigin("", null, Map.of(), null), false);
 
         tasks.fail(selection, "Too slow");
         tasks.fail(delete, "Too slow");

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Receiver;
@@ -177,6 +178,35 @@ class SnsTopicsIT {
             assertThat(refused.statusCode()).isEqualTo(400);
             assertThat(refused.body()).contains("Attribute maxReceiveCount is unknown");
         }
+    }
+
+    @Test
+    void aDeletionsPreviewCountsWhatIsNotDeliveredYet() {
+        receiver.answering(post -> post.header("x-amz-sns-message-type").equals("Notification") ? 500 : 204);
+        String served = Sns.nameOf(sns.subscribe(topic, "sqs", sns.queue(), Map.of()));
+        String failing = Sns.nameOf(sns.subscribe(topic, "http", receiver.url(), Map.of()));
+        client.sendJson("POST", "/_polyqueue/clock/freeze?account=" + sns.account, "{}");
+        send("POST", "/subscriptions/" + failing + "/confirmation", "");
+        sns.publish(topic, "first");
+        sns.publish(topic, "second");
+
+        await().untilAsserted(() -> {
+            assertThat(warningsBeforeDeleting("&subscription=" + served)).isEmpty();
+            assertThat(warningsBeforeDeleting("&subscription=" + failing))
+                    .containsExactly("This also deletes 2 messages that it has not received yet.");
+            assertThat(warningsBeforeDeleting(""))
+                    .containsExactly("It also deletes 2 messages that have not been delivered yet.");
+        });
+        assertThat(json("").get("subscriptions")).hasSize(2);
+    }
+
+    private List<String> warningsBeforeDeleting(String parameters) {
+        String path = "/_polyqueue/topics/%s/previews/deletion?account=%s%s"
+                .formatted(Sns.nameOf(topic), sns.account, parameters);
+        return JsonMapper.shared()
+                .readTree(client.sendJson("POST", path, "").body())
+                .required("warnings")
+                .findValuesAsString("text");
     }
 
     private JsonNode latestEvent(String subscription) {

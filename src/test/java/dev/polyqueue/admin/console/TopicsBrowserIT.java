@@ -101,6 +101,7 @@ class TopicsBrowserIT {
 
         pages.see(By.linkText(name)).click();
         pages.press("Delete topic");
+        pages.seeText("Queues keep the messages that they have received.");
         pages.see(By.cssSelector("dialog input")).sendKeys(name, Keys.ENTER);
         pages.seeNoText("This deletes the topic");
         assertThat(client.sendJson("GET", "/_polyqueue/topics/" + name + "?api=MNS", "")

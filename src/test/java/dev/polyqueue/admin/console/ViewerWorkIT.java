@@ -66,6 +66,38 @@ class ViewerWorkIT {
                 .isEqualTo(404);
     }
 
+    private HttpResponse<String> post(String user, String path, String json) {
+        return Http.send(
+                request(user, path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
+    }
+
+    private String preview(String user) {
+        String created = post(user, "previewed/previews/tasks", "{\"action\": \"delete\"}")
+                .body();
+        String id = JsonMapper.shared().readTree(created).required("id").stringValue();
+        await().until(() -> Http.send(request(user, "previewed/previews/tasks/" + id))
+                .body()
+                .contains("\"ready\""));
+        return id;
+    }
+
+    @Test
+    void aPreviewBelongsToItsUser() {
+        client.send(client.createQueue("previewed"), "a");
+        String viewers = preview(VIEWER);
+        String operators = preview(OPERATOR);
+
+        assertThat(post(VIEWER, "previewed/tasks/" + viewers + "/start", "").statusCode())
+                .isEqualTo(403);
+        assertThat(post(OPERATOR, "previewed/tasks/" + viewers + "/start", "").statusCode())
+                .isEqualTo(409);
+        assertThat(export(VIEWER, "previewed/previews/tasks/" + operators)).isEqualTo(404);
+        Http.send(request(VIEWER, "previewed/previews/tasks/" + operators).DELETE());
+
+        assertThat(post(OPERATOR, "previewed/tasks/" + operators + "/start", "").body())
+                .contains("\"user\":\"" + OPERATOR + "\"", "\"conditions\":\"all\"");
+    }
+
     @Test
     void aViewersExportThrottlesOnlyViewers() throws IOException {
         String large = client.createQueue("large");

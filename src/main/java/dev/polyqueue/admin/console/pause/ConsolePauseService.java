@@ -4,12 +4,13 @@ import dev.polyqueue.admin.console.catalog.PauseView;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.function.FunctionCatalog;
+import dev.polyqueue.admin.console.preview.Preview;
+import dev.polyqueue.admin.console.preview.QueuePreviewer;
 import dev.polyqueue.admin.console.queue.QueueCountCache;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Pause;
 import dev.polyqueue.engine.queue.PauseService;
-import dev.polyqueue.engine.queue.PauseService.Backlog;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.rollcall.RollCallService;
@@ -34,6 +35,7 @@ class ConsolePauseService {
             Pause pause, List<PauseView> inForce, @Nullable Long messages) {}
 
     private final QueueCatalog catalog;
+    private final QueuePreviewer previewer;
     private final QueueCountCache counts;
     private final PauseService pauses;
     private final QueueService queues;
@@ -43,6 +45,7 @@ class ConsolePauseService {
 
     ConsolePauseService(
             QueueCatalog catalog,
+            QueuePreviewer previewer,
             QueueCountCache counts,
             PauseService pauses,
             QueueService queues,
@@ -50,6 +53,7 @@ class ConsolePauseService {
             RollCallService rollCall,
             ClockRegistry clocks) {
         this.catalog = catalog;
+        this.previewer = previewer;
         this.counts = counts;
         this.pauses = pauses;
         this.queues = queues;
@@ -58,9 +62,10 @@ class ConsolePauseService {
         this.clocks = clocks;
     }
 
-    Backlog backlog(QueueReference reference, @Nullable String group) {
-        Queue queue = catalog.find(reference);
-        return pauses.backlog(queue, covered(queue, pauseOf(queue, group, Pause.NONE)));
+    Preview preview(QueueReference reference, @Nullable String group, PauseRequest request) {
+        Queue queue = catalog.findToChange(reference);
+        long now = clocks.now(queue.account());
+        return previewer.pause(queue, pauseOf(queue, group, request.end(now)), now);
     }
 
     Outcome pause(QueueReference reference, @Nullable String group, PauseRequest request) {

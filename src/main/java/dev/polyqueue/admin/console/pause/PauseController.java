@@ -1,10 +1,9 @@
 package dev.polyqueue.admin.console.pause;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.catalog.PauseView;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.pause.ConsolePauseService.Outcome;
-import dev.polyqueue.engine.queue.PauseService.Backlog;
+import dev.polyqueue.admin.console.preview.Preview;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.security.AuditLog;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -15,7 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
-import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -39,25 +38,17 @@ class PauseController {
     record PauseList(List<PauseView> pauses) {}
 
     /**
-     * @param messages how many messages there are, in any state. Each consumer group's copy counts
-     * @param firstExpiry when the first of them expires, on the account's clock; absent if there is none
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record BacklogView(long messages, @Nullable Instant firstExpiry) {}
-
-    /**
-     * Counts the messages that a pause would hold back, and says when the first one expires. Reads all of them.
+     * Describes what {@code pauseQueue} would do with the same request, including which messages would expire.
      *
      * @param group a consumer group or dead-letter group. By default, all consumer groups
+     * @param request how long the pause lasts. By default, until it is resumed
      */
-    @GetMapping("/backlog")
-    Callable<BacklogView> showBacklog(
-            QueueReference reference, @RequestParam(required = false) @Nullable String group) {
-        return () -> {
-            Backlog backlog = pauses.backlog(reference, group);
-            Long expiry = backlog.firstExpiry();
-            return new BacklogView(backlog.messages(), expiry == null ? null : Instant.ofEpochMilli(expiry));
-        };
+    @PostMapping("/previews/pause")
+    Callable<Preview> previewPause(
+            QueueReference reference,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestBody(required = false) @Nullable PauseRequest request) {
+        return () -> pauses.preview(reference, group, Objects.requireNonNullElse(request, PauseRequest.UNTIL_RESUMED));
     }
 
     /**
@@ -75,7 +66,8 @@ class PauseController {
             @RequestParam(required = false) @Nullable String group,
             @RequestBody(required = false) @Nullable PauseRequest request,
             HttpServletRequest http) {
-        Outcome outcome = pauses.pause(reference, group, request == null ? new PauseRequest(null, null) : request);
+        Outcome outcome =
+                pauses.pause(reference, group, Objects.requireNonNullElse(request, PauseRequest.UNTIL_RESUMED));
         AuditLog.note(
                 http,
                 "until",

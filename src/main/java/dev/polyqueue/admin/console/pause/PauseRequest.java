@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 record PauseRequest(@Nullable String duration, @Nullable String until) {
 
+    static final PauseRequest UNTIL_RESUMED = new PauseRequest(null, null);
+
     private static final Duration MAX = Duration.ofDays(365);
 
     /** Times are epoch milliseconds on the account's clock. */

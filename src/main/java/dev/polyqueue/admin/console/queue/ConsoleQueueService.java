@@ -8,6 +8,8 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.delivery.DeliveryCounter;
 import dev.polyqueue.admin.console.function.FunctionCatalog;
 import dev.polyqueue.admin.console.function.MappingView;
+import dev.polyqueue.admin.console.preview.Preview;
+import dev.polyqueue.admin.console.preview.QueuePreviewer;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.ApiRegistry;
@@ -51,6 +53,7 @@ class ConsoleQueueService {
     private static final int MAX_TASKS = 5;
 
     private final QueueCatalog catalog;
+    private final QueuePreviewer previewer;
     private final QueueCountCache counts;
     private final DeliveryCounter deliveries;
     private final QueueService queues;
@@ -67,6 +70,7 @@ class ConsoleQueueService {
 
     ConsoleQueueService(
             QueueCatalog catalog,
+            QueuePreviewer previewer,
             QueueCountCache counts,
             DeliveryCounter deliveries,
             QueueService queues,
@@ -81,6 +85,7 @@ class ConsoleQueueService {
             ApiRegistry apis,
             List<QueueEditor> editors) {
         this.catalog = catalog;
+        this.previewer = previewer;
         this.counts = counts;
         this.deliveries = deliveries;
         this.queues = queues;
@@ -224,6 +229,19 @@ class ConsoleQueueService {
         catalog.refresh();
     }
 
+    Preview previewChange(QueueReference reference, Map<String, @Nullable Object> attributes, boolean mergeTags) {
+        Queue queue = catalog.findToChange(reference);
+        ArchivePeriod archive = ArchivePeriod.take(attributes);
+        Duration retention = attributes.isEmpty()
+                ? queue.settings().retention()
+                : editor(queue.key().provider())
+                        .retentionAfter(queue, mergeTags ? withPresentTags(attributes, queue) : attributes);
+        return previewer.settings(
+                queue,
+                retention,
+                archivePolicy.periodOf(archive == null ? queue.definition() : archive.applyTo(queue.definition())));
+    }
+
     /** The APIs have no request for this setting, so their editors cannot pass it on. */
     private void setArchive(QueueKey queue, @Nullable ArchivePeriod archive) {
         if (archive != null) {
@@ -250,6 +268,20 @@ class ConsoleQueueService {
         Queue queue = catalog.findToChange(reference);
         editor(queue.key().provider()).delete(queue);
         catalog.refresh();
+    }
+
+    Preview previewDeletion(QueueReference reference, @Nullable String group) {
+        Queue queue = catalog.findToChange(reference);
+        ConsumerGroup chosen = group == null ? null : catalog.consumerGroup(queue, group);
+        if (chosen != null && (chosen.primary() || chosen.isDeadLetterGroup())) {
+            throw new InvalidRequestException(group + " cannot be deleted by itself");
+        }
+        return previewer.deletion(queue, chosen);
+    }
+
+    Preview previewPurge(QueueReference reference, @Nullable String group) {
+        Queue queue = catalog.findToChange(reference);
+        return previewer.purge(queue, group == null ? null : catalog.consumerGroup(queue, group));
     }
 
     void purge(QueueReference reference, @Nullable String group) {

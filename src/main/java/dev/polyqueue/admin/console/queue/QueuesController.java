@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.queue;
 
 import dev.polyqueue.admin.console.catalog.QueueApi;
 import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.preview.Preview;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.security.AuditLog;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -101,6 +102,42 @@ class QueuesController {
             @RequestParam(defaultValue = "false") boolean mergeTags,
             @RequestBody Map<String, @Nullable Object> attributes) {
         queues.change(reference, attributes, mergeTags);
+    }
+
+    /**
+     * Describes what {@code changeQueue} would do to the messages. It has warnings only if a shorter retention or
+     * archive period deletes some earlier.
+     *
+     * @param mergeTags as for {@code changeQueue}
+     * @param attributes the changes, in queue file format, without the name
+     */
+    @PostMapping("/{queue}/previews/settings")
+    Callable<Preview> previewSettings(
+            QueueReference reference,
+            @RequestParam(defaultValue = "false") boolean mergeTags,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+        return () -> queues.previewChange(reference, attributes, mergeTags);
+    }
+
+    /**
+     * Describes what {@code removeQueue} or {@code removeConsumerGroup} would do.
+     *
+     * @param group the consumer group to delete. By default, the whole queue
+     */
+    @PostMapping("/{queue}/previews/deletion")
+    Callable<Preview> previewDeletion(
+            QueueReference reference, @RequestParam(required = false) @Nullable String group) {
+        return () -> queues.previewDeletion(reference, group);
+    }
+
+    /**
+     * Describes what {@code emptyQueue} would do.
+     *
+     * @param group purge only this consumer group or dead-letter group
+     */
+    @PostMapping("/{queue}/previews/purge")
+    Callable<Preview> previewPurge(QueueReference reference, @RequestParam(required = false) @Nullable String group) {
+        return () -> queues.previewPurge(reference, group);
     }
 
     /** Deletes a queue and all its messages. */

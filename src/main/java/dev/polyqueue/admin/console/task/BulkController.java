@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.catalog.QueueReference;
-import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.security.AuditLog;
+import dev.polyqueue.security.ConsoleUser;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -50,9 +50,9 @@ class BulkController {
             @RequestBody @Valid ActionRequest request,
             HttpServletRequest http) {
         AuditLog.note(http, "selected", request.messages().size());
-        BulkResult result = tasks.apply(reference, group, request);
+        BulkResultView result = tasks.apply(reference, group, request);
         AuditLog.note(http, "count", result.done());
-        return BulkResultView.of(result);
+        return result;
     }
 
     /**
@@ -80,7 +80,8 @@ class BulkController {
             @RequestParam(required = false) @Nullable String selection,
             @RequestBody @Valid TaskRequest request,
             HttpServletRequest http) {
-        return tasks.create(reference, parameters, group, selection, request, AuditLog.caller(http));
+        return tasks.create(
+                reference, parameters, group, selection, request, ConsoleUser.of(http), AuditLog.caller(http));
     }
 
     /**
@@ -94,9 +95,10 @@ class BulkController {
     }
 
     /**
-     * Starts a task that was created with {@code start} set to false.
+     * Starts a preview, or a task that was created with {@code start} set to false. Also continues a stopped replay,
+     * without repeating what it has sent.
      *
-     * @param id the {@code id} from {@code createTask}
+     * @param id the {@code id} from {@code previewTask} or {@code createTask}
      * @param perSecond a new maximum number of messages per second
      */
     @PostMapping("/tasks/{task}/start")
@@ -104,8 +106,9 @@ class BulkController {
             QueueReference reference,
             @PathVariable("task") String id,
             @RequestParam(required = false) @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable
-                    Integer perSecond) {
-        return tasks.start(reference, id, perSecond);
+                    Integer perSecond,
+            HttpServletRequest http) {
+        return tasks.start(reference, id, perSecond, ConsoleUser.of(http));
     }
 
     /**

@@ -5,13 +5,14 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.admin.console.task.TaskMessageSelector.Job;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.engine.bulk.BulkScope;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
-import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -64,19 +65,21 @@ public class SelectionService {
 
     SelectionView create(
             QueueReference reference, Map<String, String> parameters, @Nullable String group, ConsoleUser user) {
-        if (parameters.toString().length() > MAX_FILTER_CHARS) {
-            throw new InvalidRequestException(
-                    "A selection's filters must not be longer than " + MAX_FILTER_CHARS + " characters in all");
-        }
+        checkLength(parameters);
         Queue queue = catalog.find(reference);
         ConsumerGroup chosen = catalog.consumerGroup(queue, group);
         ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
         Map<String, String> stored = redactor.redact(parameters); // only the search itself needs the values
         Supplier<BulkTask> create = () -> tasks.createSelection(queue, chosen, user.id(), stored, user.isViewer());
-        try {
-            return SelectionView.of(selector.recordSelection(create, queue, chosen, filter, user));
-        } catch (ScanAbortedException noRoom) {
-            throw InvalidRequestException.conflict(String.valueOf(noRoom.getMessage()));
+        BulkScope scope = BulkScope.of(filter.criteria(), false);
+        Job job = new Job(queue, chosen, create, scope, user.isViewer(), (task, _) -> tasks.selected(task, null));
+        return SelectionView.of(selector.search(job, filter));
+    }
+
+    static void checkLength(Map<String, String> filters) {
+        if (filters.toString().length() > MAX_FILTER_CHARS) {
+            throw new InvalidRequestException(
+                    "A selection's filters must not be longer than " + MAX_FILTER_CHARS + " characters in all");
         }
     }
 

@@ -1,15 +1,16 @@
 package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
-import dev.polyqueue.admin.console.task.TaskScope.Verdict;
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkEffect;
+import dev.polyqueue.engine.bulk.BulkPlan;
+import dev.polyqueue.engine.bulk.BulkPlanner;
+import dev.polyqueue.engine.bulk.BulkScope;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.search.FoundMessage;
-import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageScanService;
 import dev.polyqueue.engine.message.search.Reread;
 import dev.polyqueue.engine.message.search.ScanAbortedException;
@@ -20,18 +21,17 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.security.ConsoleUser;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -64,7 +64,22 @@ final class TaskMessageSelector {
         boolean add(List<FoundMessage> messages, int skipped, long now);
     }
 
+    /**
+     * A task whose messages are to be selected.
+     *
+     * @param forViewer whether its user may only read
+     * @param finish called once all messages are selected, to report that
+     */
+    record Job(
+            Queue queue,
+            ConsumerGroup group,
+            Supplier<BulkTask> create,
+            BulkScope scope,
+            boolean forViewer,
+            BiConsumer<BulkTask, BulkEffect> finish) {}
+
     private final BulkTaskService tasks;
+    private final BulkPlanner planner;
     private final MessageScanService scanner;
     private final ClockRegistry clocks;
     private final Executor executor;
@@ -74,11 +89,13 @@ final class TaskMessageSelector {
 
     TaskMessageSelector(
             BulkTaskService tasks,
+            BulkPlanner planner,
             MessageScanService scanner,
             ClockRegistry clocks,
             DatabaseTimeouts timeouts,
             @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
         this.tasks = tasks;
+        this.planner = planner;
         this.scanner = scanner;
         this.clocks = clocks;
         this.maxWait = timeouts.request();
@@ -88,43 +105,17 @@ final class TaskMessageSelector {
     /**
      * Selects what matches now. Nothing that happens after this method has returned changes the set.
      *
-     * @param start whether to start the task once all messages are selected
      * @throws OverloadedException if too many others are selecting
      */
-    BulkTask search(
-            Supplier<BulkTask> create, Queue queue, ConsumerGroup group, ConsoleMessageFilter filter, boolean start) {
-        return search(create, queue, group, filter, start, false);
-    }
-
-    /** Like {@link #search}, for a task that only selects. */
-    BulkTask recordSelection(
-            Supplier<BulkTask> create,
-            Queue queue,
-            ConsumerGroup group,
-            ConsoleMessageFilter filter,
-            ConsoleUser user) {
-        return search(create, queue, group, filter, false, user.isViewer());
-    }
-
-    private BulkTask search(
-            Supplier<BulkTask> create,
-            Queue queue,
-            ConsumerGroup group,
-            ConsoleMessageFilter filter,
-            boolean start,
-            boolean forViewer) {
+    BulkTask search(Job job, ConsoleMessageFilter filter) {
         SearchCriteria all =
                 filter.withOrder(SearchOrder.FIRST_SENT_FIRST, false).criteria();
         Predicate<FoundMessage> matches = found -> filter.exact().test(found.message());
         return begin(
-                create,
-                queue,
-                all,
-                start,
-                forViewer,
+                job,
                 sink -> scanner.scan(
-                        queue,
-                        group,
+                        job.queue(),
+                        job.group(),
                         all,
                         Deadline.after(MAX_SCAN),
                         (messages, now) ->
@@ -132,12 +123,12 @@ final class TaskMessageSelector {
     }
 
     /** Like {@link #search}, for the messages of a selection. Those that were received since count as skipped. */
-    BulkTask copy(
-            Supplier<BulkTask> create, Queue queue, SelectionReader selection, SearchCriteria searched, boolean start) {
-        return begin(create, queue, searched, start, false, sink -> {
+    BulkTask copy(Job job, SelectionReader selection) {
+        return begin(job, sink -> {
             while (selection.hasNext()) {
                 Reread step = selection.next(false);
-                if (!sink.add(step.messages(), step.skipped(), clocks.now(queue.account()))) {
+                if (!sink.add(
+                        step.messages(), step.skipped(), clocks.now(job.queue().account()))) {
                     return false;
                 }
             }
@@ -145,26 +136,21 @@ final class TaskMessageSelector {
         });
     }
 
-    private BulkTask begin(
-            Supplier<BulkTask> create,
-            Queue queue,
-            SearchCriteria searched,
-            boolean start,
-            boolean forViewer,
-            Source source) {
+    private BulkTask begin(Job job, Source source) {
         CountDownLatch begun = new CountDownLatch(1);
         try {
-            if (!turns(forViewer).tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!turns(job).tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new OverloadedException();
             }
             BulkTask task;
             try {
-                task = create.get();
-                TaskScope scope = new TaskScope(queue, task.action(), searched);
-                executor.execute(() -> select(task, scope, start, source, begun, forViewer));
+                task = job.create().get();
+                executor.execute(() -> select(task, job, source, begun));
             } catch (RuntimeException failure) {
-                turns(forViewer).release();
-                throw failure;
+                turns(job).release();
+                throw failure instanceof ScanAbortedException noRoom
+                        ? InvalidRequestException.conflict(String.valueOf(noRoom.getMessage()))
+                        : failure;
             }
             if (!begun.await(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
                 tasks.fail(task, null);
@@ -175,27 +161,18 @@ final class TaskMessageSelector {
         }
     }
 
-    private void select(
-            BulkTask task, TaskScope scope, boolean start, Source source, CountDownLatch begun, boolean forViewer) {
+    private void select(BulkTask task, Job job, Source source, CountDownLatch begun) {
         try {
+            BulkPlan plan = planner.begin(task, job.queue(), job.group(), job.scope());
             boolean isComplete = source.feed((messages, skipped, now) -> {
                 begun.countDown();
-                Map<Verdict, List<MessagePosition>> sorted = messages.stream()
-                        .collect(Collectors.groupingBy(
-                                found -> scope.verdictOn(found, now),
-                                Collectors.mapping(FoundMessage::position, Collectors.toList())));
-                int spared = sorted.getOrDefault(Verdict.SKIP, List.of()).size();
-                List<MessagePosition> chosen = sorted.getOrDefault(Verdict.SELECT, List.of());
-                if (task.action() == BulkAction.REPLAY) {
-                    chosen = tasks.markLeftOut(task, chosen, scope.includesRemoved());
-                }
-                return tasks.select(task, chosen, skipped + spared, forViewer);
+                return tasks.select(task, plan.add(messages, skipped, now), job.forViewer());
             });
             if (isComplete) {
-                tasks.selected(task);
-                if (start) {
-                    tasks.start(task.id(), null);
+                if (task.action().isOnArchive()) {
+                    tasks.sortByOrigin(task, plan);
                 }
+                job.finish().accept(task, plan.effect());
             }
         } catch (ScanAbortedException aborted) {
             log.warn(
@@ -208,11 +185,11 @@ final class TaskMessageSelector {
             tasks.fail(task, Outage.of(e) == Outage.DISK_FULL ? Outage.explain(e) : null);
         } finally {
             begun.countDown();
-            turns(forViewer).release();
+            turns(job).release();
         }
     }
 
-    private Semaphore turns(boolean forViewer) {
-        return forViewer ? viewerTurns : operatorTurns;
+    private Semaphore turns(Job job) {
+        return job.forViewer() ? viewerTurns : operatorTurns;
     }
 }

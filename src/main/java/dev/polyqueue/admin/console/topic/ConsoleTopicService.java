@@ -3,6 +3,8 @@ package dev.polyqueue.admin.console.topic;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.delivery.DeliveryCounter;
 import dev.polyqueue.admin.console.delivery.PushFailureTracker;
+import dev.polyqueue.admin.console.preview.Preview;
+import dev.polyqueue.admin.console.preview.TopicPreviewer;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.SubscriptionDescription;
@@ -46,6 +48,7 @@ class ConsoleTopicService {
     private static final int MAX_CANDIDATES = 5;
 
     private final TopicService topics;
+    private final TopicPreviewer previewer;
     private final QueueService queues;
     private final TopicApiRegistry topicApis;
     private final PushFailureTracker failures;
@@ -56,6 +59,7 @@ class ConsoleTopicService {
 
     ConsoleTopicService(
             TopicService topics,
+            TopicPreviewer previewer,
             QueueService queues,
             TopicApiRegistry topicApis,
             PushFailureTracker failures,
@@ -64,6 +68,7 @@ class ConsoleTopicService {
             ApiRegistry apis,
             @Nullable MessageHistory history) {
         this.topics = topics;
+        this.previewer = previewer;
         this.queues = queues;
         this.topicApis = topicApis;
         this.failures = failures;
@@ -195,6 +200,16 @@ class ConsoleTopicService {
         Account owner = apis.of(api.provider()).owner(account, region);
         TopicKey key = topicApis.of(api.provider()).createTopic(owner, attributes);
         return view(find(new TopicReference(key.name(), api, key.account(), key.region())), 0);
+    }
+
+    Preview previewDeletion(TopicReference reference, @Nullable String subscription) {
+        Topic topic = find(reference);
+        if (subscription == null) {
+            return previewer.deletion(topic);
+        }
+        Subscription found = find(topic, subscription);
+        return previewer.unsubscription(
+                topic, found, topicApis.of(topic).describe(topic, found).label());
     }
 
     void delete(TopicReference reference) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console.topic;
 
+import dev.polyqueue.admin.console.preview.Preview;
 import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -79,6 +80,18 @@ class TopicsController {
                 reference,
                 message,
                 ServletUriComponentsBuilder.fromContextPath(request).toUriString());
+    }
+
+    /**
+     * Describes what {@code removeTopic} or {@code removeSubscription} would do. Each subscription's copy of a message
+     * counts.
+     *
+     * @param subscription the subscription to delete. By default, the whole topic
+     */
+    @PostMapping("/{topic}/previews/deletion")
+    Callable<Preview> previewTopicDeletion(
+            TopicReference reference, @RequestParam(required = false) @Nullable String subscription) {
+        return () -> topics.previewDeletion(reference, subscription);
     }
 
     /** Deletes a topic and its subscriptions. */

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.stereotype.Service;
@@ -57,10 +58,23 @@ class MnsQueueEditor implements QueueEditor {
 
     @Override
     public void change(Queue queue, Map<String, ?> body) {
-        DeclaredQueue changes = new RequestDeclaration(body)
+        DeclaredQueue changes = readChanges(queue, body);
+        queues.setAttributes(queue.key(), changes.attributes(), changes.policy(), changes.tags());
+    }
+
+    @Override
+    public Duration retentionAfter(Queue queue, Map<String, ?> body) {
+        return readChanges(queue, body)
+                .attributes()
+                .applyTo(queue.definition())
+                .settings()
+                .retention();
+    }
+
+    private DeclaredQueue readChanges(Queue queue, Map<String, ?> body) {
+        return new RequestDeclaration(body)
                 .unchangeable(SectionReader.NAME, SectionReader.ACCOUNT, SectionReader.REGION, QueueType.NAME)
                 .read((value, problems) -> DeclaredQueue.readChanges(value, queue.key(), requests, problems));
-        queues.setAttributes(queue.key(), changes.attributes(), changes.policy(), changes.tags());
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.RequestDeclaration;
 import jakarta.validation.Validator;
+import java.time.Duration;
 import java.util.Map;
 import org.springframework.stereotype.Service;
 
@@ -65,6 +66,12 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
                 .read((value, problems) ->
                         reader(problems).readChanges(value, "an OCI queue", UpdateQueueDetails.class));
         queues.update(new OciQueue(queue), changes, Precondition.NOT_BUSY);
+    }
+
+    /** It is one of {@link QueueReader#FIXED}. */
+    @Override
+    public Duration retentionAfter(Queue queue, Map<String, ?> body) {
+        return queue.settings().retention();
     }
 
     @Override

@@ -88,6 +88,11 @@ public sealed interface MessagePosition {
             return positions.stream().map(Archived::originId).distinct().toList();
         }
 
+        /** Whether it has been replayed, or is a replay. */
+        public boolean wasReplayed() {
+            return replays > 0 || id != originId;
+        }
+
         public ArchiveKey key() {
             return new ArchiveKey(finishedAt, id);
         }

@@ -9,13 +9,13 @@ import static org.mockito.Mockito.when;
 
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.bulk.BulkScope;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessageScanService;
 import dev.polyqueue.engine.message.search.ScanAbortedException;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.security.ConsoleUser;
 import dev.polyqueue.security.keys.Role;
 import dev.polyqueue.testing.LogCapture;
 import java.time.Duration;
@@ -33,17 +33,24 @@ class TaskMessageSelectorTest {
     private final ConsoleMessageFilter all = ConsoleMessageFilter.of(Map.of(), mock());
     private final List<Runnable> running = new ArrayList<>();
     private final TaskMessageSelector selector = new TaskMessageSelector(
-            tasks, scanner, mock(), new DatabaseTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO), running::add);
+            tasks,
+            mock(),
+            scanner,
+            mock(),
+            new DatabaseTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO),
+            running::add);
 
     @RegisterExtension
     final LogCapture log = new LogCapture(TaskMessageSelector.class);
 
     private void select(Role role) {
-        selector.recordSelection(() -> task, mock(), mock(), all, new ConsoleUser("ada", role));
+        BulkScope scope = BulkScope.of(all.criteria(), false);
+        selector.search(
+                new TaskMessageSelector.Job(mock(), mock(), () -> task, scope, role == Role.VIEWER, (_, _) -> {}), all);
     }
 
     private void delete() {
-        selector.search(() -> task, mock(), mock(), all, true);
+        select(Role.OPERATOR);
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
@@ -68,17 +69,29 @@ class SqsQueueEditor implements QueueEditor {
 
     @Override
     public void change(Queue queue, Map<String, ?> body) {
-        DeclaredQueue changes = new RequestDeclaration(body)
-                .clearedAs(
-                        QueueAttribute.KMS_DATA_KEY_REUSE_PERIOD_SECONDS.wireName(),
-                        QueueAttributes.DEFAULT_KEY_REUSE_SECONDS)
-                .unchangeable(QueueReader.NAME, Placement.ACCOUNT, Placement.REGION, QueueReader.FIFO_QUEUE)
-                .read((value, problems) -> checkReferences(QueueReader.readChanges(value, queue, problems), problems));
+        DeclaredQueue changes = readChanges(queue, body);
         sqs.change(queue.key(), before -> {
             QueueDefinition after = Forwarding.changed(
                     QueueAttributes.changed(queue, before, changes.attributes()), changes.destinationNames());
             return body.containsKey(QueueReader.TAGS) ? after.withTags(changes.tags()) : after;
         });
+    }
+
+    @Override
+    public Duration retentionAfter(Queue queue, Map<String, ?> body) {
+        return QueueAttributes.changed(
+                        queue, queue.definition(), readChanges(queue, body).attributes())
+                .settings()
+                .retention();
+    }
+
+    private DeclaredQueue readChanges(Queue queue, Map<String, ?> body) {
+        return new RequestDeclaration(body)
+                .clearedAs(
+                        QueueAttribute.KMS_DATA_KEY_REUSE_PERIOD_SECONDS.wireName(),
+                        QueueAttributes.DEFAULT_KEY_REUSE_SECONDS)
+                .unchangeable(QueueReader.NAME, Placement.ACCOUNT, Placement.REGION, QueueReader.FIFO_QUEUE)
+                .read((value, problems) -> checkReferences(QueueReader.readChanges(value, queue, problems), problems));
     }
 
     private DeclaredQueue checkReferences(DeclaredQueue queue, Problems problems) {
