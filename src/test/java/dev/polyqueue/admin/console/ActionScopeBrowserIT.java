@@ -50,7 +50,7 @@ class ActionScopeBrowserIT {
                 .click();
         pages.seeText("All messages that contain “order”, except the 1 that you unticked");
         pages.picture("all-but-one");
-        String unticked = pages.texts("tbody tr:not(.chosen, .event) a.row").get(0);
+        String unticked = pages.texts("tbody tr:not(.chosen) a.row").get(0);
         client.send(queue, "late order");
 
         PageRequests requests = new PageRequests(pages);
@@ -113,7 +113,7 @@ class ActionScopeBrowserIT {
         pages.see(By.cssSelector("dialog input")).sendKeys("orders", Keys.ENTER);
         pages.seeRows(0);
         client.send(queue, "next");
-        pages.seeTexts("tbody tr:not(.chosen) a.row", "next");
+        pages.seeTexts("tbody tr:not(.chosen, .event) a.row", "next");
         assertThat(pages.texts(".selection")).isEmpty();
     }
 
