@@ -2565,7 +2565,7 @@ paths:
       tags:
       - Messages
       summary: Imports messages into a queue in any API
-      description: "The body is a file from `exportMessages`, up to 16 MiB and 50,000 lines. The messages are sent in order, and the queue's API validates each one. With curl, use `--data-binary @file`."
+      description: "All of them are checked first, and none is sent if one is invalid. The body has up to 16 MiB and 50,000 messages: those from `exportMessages` or `aws sqs receive-message`, one after another or in arrays. With curl, use `--data-binary @file`."
       operationId: importMessages
       parameters:
       - name: queue
@@ -2614,7 +2614,7 @@ paths:
           - "null"
       - name: messageGroup
         in: query
-        description: "The message group or channel for lines that have none, which a FIFO queue needs"
+        description: "The message group or channel for messages that have none. If a FIFO queue needs it, the error's code is `MessageGroupNeeded`"
         required: false
         schema:
           type:
@@ -2622,11 +2622,49 @@ paths:
           - "null"
       - name: convertBodies
         in: query
-        description: "Whether to Base64-encode the bodies that come into MNS from another API, and to decode those that leave it. The MNS SDKs for Java, Python and PHP expect that"
+        description: "Whether to Base64-encode the bodies that come into MNS, and to decode those that leave it. The MNS SDKs for Java, Python and PHP expect that, and those for Node and Go do not. If such bodies need it, the error's code is `ConvertBodiesNeeded`"
         required: false
         schema:
-          type: boolean
-          default: true
+          type:
+          - boolean
+          - "null"
+      - name: firstMessage
+        in: query
+        description: "The number of the first message to send, to continue an import. Default: 1"
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+      - name: from
+        in: query
+        description: "Where the body begins in the file: `start`, or a part's `next`. Only one part is then read"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: more
+        in: query
+        description: "Whether the file goes on after the body, which may then end anywhere"
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - name: repeats
+        in: query
+        description: "The indexes of the part's messages to leave out, separated by commas"
+        required: false
+        schema:
+          type:
+          - array
+          - "null"
+          items:
+            type: integer
+            format: int32
+          uniqueItems: true
       requestBody:
         content:
           application/x-ndjson:
@@ -2640,7 +2678,134 @@ paths:
               refusedWithoutLines:
                 value: |2+
 
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Imported"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/queues/{queue}/import/check:
+    post:
+      tags:
+      - Messages
+      summary: "Checks a file as `importMessages` does, and sends nothing"
+      description: "To import a file of any size, check its first bytes with `from=start`, and go on as the answer's `part` says. If nothing is refused, import each part's bytes with its `from` and `repeats`, and with `more=true`."
+      operationId: checkImport
+      parameters:
+      - name: queue
+        in: path
+        description: "The queue's name, key or OCID. If it is ambiguous, add `api`, `account` or `region`"
         required: true
+        schema:
+          type: string
+        example: peeked
+      - name: api
+        in: query
+        description: "The queue's API. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: account
+        in: query
+        description: "The queue's account, or `default`. Required to change the queue or its messages"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: region
+        in: query
+        description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "The only consumer group that gets the messages, whatever its filter. A dead-letter group stands for its consumer group. By default, every group whose filter matches"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: messageGroup
+        in: query
+        description: "The message group or channel for messages that have none. If a FIFO queue needs it, the error's code is `MessageGroupNeeded`"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: convertBodies
+        in: query
+        description: "Whether to Base64-encode the bodies that come into MNS, and to decode those that leave it. The MNS SDKs for Java, Python and PHP expect that, and those for Node and Go do not. If such bodies need it, the error's code is `ConvertBodiesNeeded`"
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - name: firstMessage
+        in: query
+        description: "The number of the first message to send, to continue an import. Default: 1"
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+      - name: from
+        in: query
+        description: "Where the body begins in the file: `start`, or a part's `next`. Only one part is then read"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: more
+        in: query
+        description: "Whether the file goes on after the body, which may then end anywhere"
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - name: repeats
+        in: query
+        description: "The indexes of the part's messages to leave out, separated by commas"
+        required: false
+        schema:
+          type:
+          - array
+          - "null"
+          items:
+            type: integer
+            format: int32
+          uniqueItems: true
+      requestBody:
+        content:
+          application/x-ndjson:
+            schema:
+              type: string
+            examples:
+              array:
+                value: "[{\"body\": \"first\"}, {\"body\": \"\"}]"
+              refusedAsPlainText:
+                value: |
+                  first
+                  second
       responses:
         "200":
           description: OK
@@ -4659,6 +4824,7 @@ components:
         kind:
           type: string
           enum:
+          - repeated
           - receiveCount
           - deadLetterSource
           - attributeType
@@ -4668,13 +4834,17 @@ components:
           - emptyAttribute
           - attributeRenamed
           - groupRenamed
+        text:
+          type: string
+          description: The kind in words
         messages:
           type: integer
           format: int32
-          description: How many of the stored messages differ in this way
+          description: How many messages differ in this way
       required:
       - kind
       - messages
+      - text
     Effect:
       type: object
       description: One statement of a preview.
@@ -4971,24 +5141,28 @@ components:
       - name
     Imported:
       type: object
-      description: The result of an import.
+      description: "The result of an import, or of its check."
       properties:
+        selected:
+          type: integer
+          format: int32
+          description: How many messages there are to send
         sent:
           type: integer
           format: int32
-          description: How many messages were stored
+          description: How many of them were stored
         refused:
           type: integer
           format: int32
-          description: How many lines were not sent because the message was invalid or a duplicate
+          description: "In a check, how many of them the queue does not accept. Otherwise, how many it has discarded as duplicates"
         refusals:
           type: array
-          description: "The first 1,000 rejected lines, with the reasons"
+          description: The first five reasons
           items:
             $ref: "#/components/schemas/Refusal"
         leftOut:
           type: array
-          description: The fields that were dropped because this queue does not support them
+          description: The fields that are dropped because this queue does not support them
           items:
             type: string
             enum:
@@ -5000,26 +5174,63 @@ components:
           uniqueItems: true
         differences:
           type: array
-          description: "What else the stored messages could not keep, besides their IDs and send times"
+          description: "What else the messages cannot keep, besides their IDs and send times"
           items:
             $ref: "#/components/schemas/DifferenceCount"
+        part:
+          $ref: "#/components/schemas/ImportedPart"
+          description: What was read; absent without `from`
         stoppedAt:
           type: integer
-          format: int32
+          format: int64
           description: "The line at which a failure stopped the import; absent if it finished. Continue from that line, with a new `Idempotency-Key`"
+        stoppedAtMessage:
+          type: integer
+          format: int64
+          description: "The same place as a message's number, for `firstMessage`"
         stoppedBecause:
           type: string
           description: What the failure was
         unknownThrough:
           type: integer
-          format: int32
-          description: "Present if the lines from `stoppedAt` to this one may have been stored, all or none"
+          format: int64
+          description: "Present if the messages from `stoppedAt` to this line may have been stored, all or none. They are the next 500, or the rest"
       required:
       - differences
       - leftOut
       - refusals
       - refused
+      - selected
       - sent
+    ImportedPart:
+      type: object
+      description: "The start of a request's body: at most 500 whole messages, which are stored all or none."
+      properties:
+        bytes:
+          type: integer
+          format: int32
+          description: Its length. The next part begins there
+        messages:
+          type: integer
+          format: int32
+          description: "How many messages it has, including those that are left out"
+        identities:
+          type: object
+          additionalProperties:
+            type: string
+          description: "By their index in the part, a digest of the messages that a file can have more than once. If an earlier part had the same digest, add the index to `repeats`"
+        next:
+          type: string
+          description: The `from` of the next part; absent at the end of the file
+        nextBytes:
+          type: integer
+          format: int32
+          description: How many bytes to send for the next part
+      required:
+      - bytes
+      - identities
+      - messages
+      - nextBytes
     LinkedQueue:
       type: object
       description: "A reference to a queue, which might not exist."
@@ -5985,16 +6196,27 @@ components:
       - toMove
     Refusal:
       type: object
+      description: The messages of a file that were refused for one reason.
       properties:
         line:
           type: integer
-          format: int32
-          description: "The line number, starting at 1"
+          format: int64
+          description: "The line in which the first of them begins, starting at 1"
+        place:
+          type: string
+          description: "That line in words, with the message's number if it differs"
         message:
           type: string
+          description: The reason
+        messages:
+          type: integer
+          format: int32
+          description: How many they are
       required:
       - line
       - message
+      - messages
+      - place
     Replacement:
       type: object
       description: The result of replacing a message.
@@ -6977,6 +7199,7 @@ x-operation-order:
 - stopTask
 - exportMessages
 - importMessages
+- checkImport
 - listMessageGroups
 - showMessageGroupBatch
 - countDeadLetters

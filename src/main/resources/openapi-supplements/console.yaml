@@ -355,6 +355,18 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
+  checkImport:
+    requestBody:
+      content: {application/json: null, application/x-ndjson: {schema: {type: string}}}
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      array:
+        value: '[{"body": "first"}, {"body": ""}]'
+      refusedAsPlainText:
+        value: "first\nsecond\n"
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
   listMessageGroups:
     parameters: {queue: {example: ordered.fifo}}
     responses:

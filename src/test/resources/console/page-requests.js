@@ -6,7 +6,7 @@ const requests = (window.requests = { writes: [], pending: 0, failing: null, whi
 window.fetch = async (address, options = {}) => {
   const { method = 'GET' } = options;
   const line = `${method} ${new URL(address, location.href).pathname}`;
-  const isWrite = method !== 'GET' && !line.includes('/previews/');
+  const isWrite = method !== 'GET' && !line.includes('/previews/') && !line.endsWith('/import/check');
   const pressAgain = isWrite && requests.whileWriting;
   if (isWrite) {
     requests.writes.push({ line, stack: new Error().stack });

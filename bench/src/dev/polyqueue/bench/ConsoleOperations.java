@@ -54,6 +54,8 @@ record ConsoleOperations(Caller c) {
                     String name = c.newName();
                     time("addQueue", "POST", "/queues?api=SQS", "{'name':'" + name + "'}");
                     time("changeQueue", "PATCH", "/queues/" + name, "{'VisibilityTimeout':60}");
+                    time("checkImport", "POST", "/queues/" + name + "/import/check", (HELLO + "\n").repeat(10))
+                            .require("\"selected\":10");
                     time("importMessages", "POST", "/queues/" + name + "/import", (HELLO + "\n").repeat(10))
                             .require("\"sent\":10");
                     get("exportMessages", "/queues/" + name + "/export");
@@ -166,7 +168,7 @@ record ConsoleOperations(Caller c) {
     /** A request to the console or the test tools, for the default accounts unless the target names another. */
     static Request request(String method, String target, String body) {
         String account = target.contains("account") ? "" : (target.contains("?") ? "&" : "?") + "account=default";
-        String type = target.endsWith("/import") ? "application/x-ndjson" : "application/json";
+        String type = target.contains("/import") ? "application/x-ndjson" : "application/json";
         return new Request(method, "/_polyqueue" + target + account, "Content-Type: " + type + "\r\n", json(body));
     }
 }

@@ -36,8 +36,9 @@ export const server = { readOnly: true, testTools: false };
 
 export const connect = async () => Object.assign(server, await get('/console'));
 
-/** A preview is posted, because it has a body. */
-const onlyReads = (method, address) => method === 'GET' || /\/(queues|topics)\/[^/?]+\/previews\//.test(address);
+/** A preview and an import's check are posted, because they have a body. */
+const onlyReads = (method, address) =>
+  method === 'GET' || /\/(queues|topics)\/[^/?]+\/(previews\/|import\/check)/.test(address);
 
 /** Rejects unless the answer is ours: no content, an export, JSON, or an error with our fields. */
 async function fetchOurs(address, options) {
@@ -58,7 +59,8 @@ async function fetchOurs(address, options) {
  */
 export async function exchange(address, { method = 'GET', timeout = undefined, ...options } = {}) {
   const isRead = onlyReads(method, address);
-  const signal = AbortSignal.timeout(timeout ?? (isRead ? READ_TIMEOUT : WRITE_TIMEOUT));
+  const isQuick = isRead && !(options.body instanceof ArrayBuffer);
+  const signal = AbortSignal.timeout(timeout ?? (isQuick ? READ_TIMEOUT : WRITE_TIMEOUT));
   const { ok, status, answer } = await fetchOurs(address, { ...options, method, signal }).catch((cause) => {
     throw Object.assign(new Error(isRead ? NO_ANSWER : NO_OUTCOME, { cause }), { status: undefined });
   });
@@ -78,7 +80,7 @@ export async function exchange(address, { method = 'GET', timeout = undefined, .
  * Sends a change with a key. A failure that leaves the outcome open carries the `write`, for a retry.
  *
  * @param {string} address
- * @param {{ method: string, body?: string, headers: Record<string, string> }} options
+ * @param {{ method: string, body?: string | ArrayBuffer, headers: Record<string, string> }} options
  */
 async function sendOnce(address, options) {
   const identity = `${options.method} ${address} ${options.body}`;
@@ -124,17 +126,17 @@ function url(path, parameters) {
  * @template {string} Path
  * @param {Method} method
  * @param {Path} path below `/_polyqueue`
- * @param {object | string} [body] sent as JSON. A string has one JSON value on each line
+ * @param {object} [body] sent as JSON, unless it is the bytes of a file to import
  * @returns {Promise<ResponseTo<Method, Path>>}
  * @throws {Error} with the server's message, and its `status` and `code` if it has responded
  */
 export async function request(method, path, parameters = {}, body = undefined) {
   const content =
-    typeof body === 'string'
+    body instanceof ArrayBuffer
       ? { headers: { 'Content-Type': 'application/x-ndjson' }, body }
       : body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  const isRead = method === 'GET'; // a write counts as activity, so that a long import can finish
-  const headers = { ...content?.headers, ...sessionHeaders(), ...(isRead && idleHeader()) };
+  const isGet = method === 'GET'; // anything else counts as activity, so that a long import can finish
+  const headers = { ...content?.headers, ...sessionHeaders(), ...(isGet && idleHeader()) };
   const options = { method, ...content, headers };
   return (onlyReads(method, path) ? exchange : sendOnce)(url(path, parameters), options);
 }
@@ -162,7 +164,7 @@ export class QueueApi {
    * @param {Method} method
    * @param {Path} path below that of the queue
    * @param {object} [parameters]
-   * @param {object | string} [body]
+   * @param {object} [body]
    */
   request(method, path, parameters, body) {
     return request(method, /** @type {const} */ (`${this.path}${path}`), { ...this.parameters, ...parameters }, body);

@@ -114,7 +114,7 @@ function sendByKey(event) {
  * @param {string} message
  * @param {Record<string, string>} labels
  */
-export function withLabels(message, labels) {
+function withLabels(message, labels) {
   const names = /(?:the (?:key|parameter) )?(?:"([\w.]+)"|(?<![\w./:-])(\w+(?:\.\w+)*)(?![\w/-]))/g;
   return message.replace(names, (text, quoted, bare) =>
     Object.hasOwn(labels, quoted ?? bare) && (quoted || /.[A-Z.]/.test(bare)) ? `“${labels[quoted ?? bare]}”` : text,

@@ -498,6 +498,7 @@ class ArchitectureTest {
                     "platform.http.JsonBody",
                     "api.aws.protocol.Json",
                     "api.aws.lambda.poll.BatchResponse",
+                    "admin.console.send.ImportReader",
                     "admin.JsonText")))
             .should()
             .accessTargetWhere(method(JsonBody.class, "scan"));

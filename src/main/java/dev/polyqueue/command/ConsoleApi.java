@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 /** The console's API with retries. A change keeps its idempotency key, so it happens at most once. */
 final class ConsoleApi {
 
+    private static final String KEY = "Idempotency-Key";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Outlasts the 20 seconds for which a dead server's change counts as in progress. */
@@ -98,6 +99,12 @@ final class ConsoleApi {
         });
     }
 
+    /** Posts a question, which changes nothing and so needs no key. */
+    JsonNode ask(String path, String type, byte[] body) {
+        return retried(new Request("POST", path, Map.of("Content-Type", type), body, TIMEOUT))
+                .body();
+    }
+
     /** @param body null for none */
     JsonNode change(String method, String path, @Nullable JsonNode body) {
         byte[] bytes = body == null ? new byte[0] : body.toString().getBytes(StandardCharsets.UTF_8);
@@ -106,8 +113,8 @@ final class ConsoleApi {
 
     /** @throws CommandException if it fails. Nothing was changed, unless it is an {@link OutcomeUnknownException} */
     JsonNode change(String method, String path, String type, byte[] body) {
-        Map<String, String> headers = Map.of(
-                "Content-Type", type, "Idempotency-Key", UUID.randomUUID().toString());
+        Map<String, String> headers =
+                Map.of("Content-Type", type, KEY, UUID.randomUUID().toString());
         try {
             return retried(new Request(method, path, headers, body, TIMEOUT)).body();
         } catch (RefusedException refused) {
@@ -154,7 +161,9 @@ final class ConsoleApi {
                         throw new OutcomeUnknownException(new CommandException(cause + failure.getMessage(), failure));
                     }
                     boolean isUnknown = isRepeated || isTemporary(failure);
-                    throw isUnknown && request.body() != null ? new OutcomeUnknownException(failure) : failure;
+                    throw isUnknown && request.headers().containsKey(KEY)
+                            ? new OutcomeUnknownException(failure)
+                            : failure;
                 }
                 cause = isRepeated ? cause : failure.getMessage() + "\n";
                 Deadline.after(pause).await();

@@ -1,95 +1,99 @@
 package dev.polyqueue.command;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds up the server's answers to the parts of an import. */
+/** Adds up the server's answers to the parts of an import, or of its check. */
 final class ImportResult {
 
-    /** More would need memory in proportion to the file. Standard error gets them all. */
-    private static final int MAX_REFUSALS = 1_000;
+    private static final int MAX_REASONS = 5;
 
-    private static final Map<String, String> DIFFERENCES = Map.of(
-            "receiveCount", "Receive count reset",
-            "deadLetterSource", "Dead letter's source dropped, so it cannot be redriven",
-            "attributeType", "Attribute type changed to the closest one",
-            "traceContext", "Trace context dropped",
-            "delayShortened", "Delay shortened to the maximum",
-            "bodyNotDecoded", "Body not decoded, because it is not Base64-encoded text",
-            "emptyAttribute", "Empty attribute dropped",
-            "attributeRenamed", "Attribute renamed",
-            "groupRenamed", "Message group renamed");
-
-    private final long selected;
-    private final ArrayNode refusals = JsonNodeFactory.instance.arrayNode();
+    private final Map<String, ObjectNode> refusals = new LinkedHashMap<>();
+    private final Map<String, ObjectNode> differences = new LinkedHashMap<>();
     private final Set<String> leftOut = new TreeSet<>();
-    private final Map<String, Long> differences = new TreeMap<>();
+    private long selected;
     private long sent;
     private long refused;
 
-    /** @param selected how many messages the file has */
-    ImportResult(long selected) {
-        this.selected = selected;
+    long selected() {
+        return selected;
+    }
+
+    long sent() {
+        return sent;
     }
 
     long refused() {
         return refused;
     }
 
-    /**
-     * Returns a sentence for each refused line.
-     *
-     * @param offset the number of lines before the part
-     */
-    List<String> add(JsonNode answer, long offset) {
-        sent += answer.path("sent").asLong();
+    void add(JsonNode answer) {
+        selected += answer.path("selected").asLong(0);
+        sent += answer.path("sent").asLong(0);
+        refused += answer.path("refused").asLong(0);
         answer.path("leftOut").forEach(field -> leftOut.add(field.asString()));
-        for (JsonNode each : answer.path("differences")) {
-            differences.merge(
-                    each.path("kind").asString(), each.path("messages").asLong(), Long::sum);
-        }
-        List<String> sentences = new ArrayList<>();
-        for (JsonNode refusal : answer.path("refusals")) {
-            long line = offset + refusal.path("line").asLong();
-            String reason = refusal.path("message").asString();
-            sentences.add("Line " + line + ": " + reason);
-            if (++refused <= MAX_REFUSALS) {
-                refusals.addObject().put("line", line).put("message", reason);
+        answer.path("differences").forEach(each -> add(differences, "kind", each));
+        for (JsonNode each : answer.path("refusals")) {
+            if (refusals.size() < MAX_REASONS
+                    || refusals.containsKey(each.path("message").asString())) {
+                add(refusals, "message", each);
             }
         }
-        return sentences;
     }
 
-    /** Such as "Imported 2 of 3 messages". */
-    String summary() {
-        return "Imported " + sent + " of " + Words.count(selected, "message");
+    private static void add(Map<String, ObjectNode> totals, String key, JsonNode count) {
+        totals.merge(
+                count.path(key).asString(),
+                (ObjectNode) count,
+                (total, more) -> total.put("messages", messages(total) + messages(more)));
     }
 
-    List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of(summary() + "."));
-        differences.forEach((kind, messages) ->
-                lines.add(DIFFERENCES.getOrDefault(kind, kind) + ": " + Words.count(messages, "message")));
+    private static long messages(JsonNode count) {
+        return count.path("messages").asLong();
+    }
+
+    /** What the messages lose. */
+    List<String> differences() {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode each : differences.values()) {
+            lines.add(each.path("text").asString() + ": " + Words.count(messages(each), "message"));
+        }
         if (!leftOut.isEmpty()) {
             lines.add("Dropped, because this queue does not support it: " + String.join(", ", leftOut));
         }
         return lines;
     }
 
-    ObjectNode json() {
+    /** A line for each of the first reasons. */
+    String refusals() {
+        List<String> lines = new ArrayList<>();
+        long others = refused;
+        for (JsonNode each : refusals.values()) {
+            others -= messages(each);
+            lines.add(each.path("place").asString()
+                    + (messages(each) > 1 ? " and " + (messages(each) - 1) + " more" : "") + ": "
+                    + each.path("message").asString());
+        }
+        if (others > 0) {
+            lines.add("And " + others + " more, for other reasons.");
+        }
+        return String.join("\n", lines);
+    }
+
+    /** @param total how many messages the check has selected */
+    ObjectNode json(long total) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("selected", selected).put("sent", sent).put("refused", refused).set("refusals", refusals);
+        json.put("selected", total).put("sent", sent).put("refused", refused);
+        refusals.values().forEach(json.putArray("refusals")::add);
         leftOut.forEach(json.putArray("leftOut")::add);
-        ArrayNode kinds = json.putArray("differences");
-        differences.forEach(
-                (kind, messages) -> kinds.addObject().put("kind", kind).put("messages", messages));
+        differences.values().forEach(json.putArray("differences")::add);
         return json;
     }
 }

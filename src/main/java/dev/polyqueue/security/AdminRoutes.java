@@ -33,7 +33,7 @@ public final class AdminRoutes {
     static final RequestMatcher EXPORTS =
             new OrRequestMatcher(pathPattern("/_polyqueue/queues/*/export"), pathPattern("/_polyqueue/queue-file"));
 
-    static final RequestMatcher IMPORTS = pathPattern("/_polyqueue/queues/*/import");
+    static final RequestMatcher IMPORTS = pathPattern("/_polyqueue/queues/*/import/**");
 
     /** Every request that may change something. */
     public static final RequestMatcher CHANGES =

@@ -194,36 +194,17 @@ class FailingServerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            409 {"code": "OutcomeUnknown", "detail": "Down"} | Lines 501 to 600 may have been
-            404 {"code": "NotFound", "detail": "Down"}       | To continue, add --from-line 501
+            409 {"code": "OutcomeUnknown", "detail": "Down"} | Messages 501 to 600 may have been
+            404 {"code": "NotFound", "detail": "Down"}       | To continue, add --from-message 501
             """)
     void anImportThatStopsSaysWhere(String answer, String advice) throws IOException {
         Path file = Files.writeString(folder.resolve("lines"), "{}\n".repeat(600));
+        String checked = "200 {\"selected\": %d, \"part\": {\"messages\": %<d, \"bytes\": 3, \"nextBytes\": 9%s}}";
+        List<String> script = List.of(
+                checked.formatted(500, ", \"next\": \"n\""), checked.formatted(100, ""), "200 {\"sent\": 500}", answer);
 
-        assertThat(run(List.of("200 {\"sent\": 500}", answer), "import", "q", file, "-y")
-                        .expect(1))
+        assertThat(run(script, "import", "q", file, "-y").expect(1))
                 .contains("Imported 500 of 600 messages", "Down", advice);
-        assertThat(keys).hasSize(2).doesNotHaveDuplicates();
-    }
-
-    @Test
-    void anUnreadableFileIsRefusedBeforeAnyLineIsSent() throws IOException {
-        String good = "{}\n".repeat(5_000);
-        Path latin = Files.writeString(folder.resolve("latin"), good + "é\n", StandardCharsets.ISO_8859_1);
-        Path endless = Files.writeString(folder.resolve("endless"), good + "x".repeat(LineReader.MAX_LENGTH + 1));
-
-        Map.of(
-                        latin,
-                        "is not valid UTF-8",
-                        endless,
-                        "Line 5001 is longer than any message",
-                        folder,
-                        "must be a regular file",
-                        folder.resolve("none"),
-                        "There is no file")
-                .forEach((file, reason) -> assertThat(
-                                run(List.of(), "import", "q", file, "-y").expect(1))
-                        .contains(reason));
-        assertThat(keys).isEmpty();
+        assertThat(keys.subList(2, keys.size())).hasSize(2).doesNotHaveDuplicates();
     }
 }

@@ -245,14 +245,14 @@ class DenseBodiesIT {
         String target = route.request().target();
         RawRequest request = route.request()
                 .to(target.replace("/20210201/queues/x", "/20210201/queues/" + ociQueue)
-                        .replace("/_polyqueue/queues/x/import", IMPORT));
+                        .replaceAll("^(/_polyqueue/queues/x/import.*)", "$1" + IMPORT.substring(IMPORT.indexOf('?'))));
         List<String> bodies = switch (Format.of(request)) {
             case JSON -> jsonShapes(tokens);
             case XML -> xmlShapes(Math.min(tokens, 9_900));
             case FORM -> formShapes(request.body(), Math.min(tokens, 9_900));
         };
         String type = switch (Format.of(request)) {
-            case JSON -> route.api() == Api.SQS ? Route.SQS_JSON : target.endsWith("/import") ? LINES : JSON;
+            case JSON -> route.api() == Api.SQS ? Route.SQS_JSON : target.contains("/import") ? LINES : JSON;
             case XML -> "text/xml";
             case FORM -> FORM;
         };

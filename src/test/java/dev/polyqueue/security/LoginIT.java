@@ -7,6 +7,7 @@ import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.command.CommandRun;
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.security.keys.UserDirectory;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -310,15 +312,24 @@ class LoginIT {
                     lambda: {functions: [{name: f, endpoint: "http://ci:hush-6@HOST/hush-7"}]}
                     """.replace("HOST", host);
             String account = "account=148148148148";
-            Response declared = send(
+            Function<String, Response> load = file -> send(
                     TestUsers.OPERATOR,
                     RawRequest.of("PUT", "/_polyqueue/accounts/148148148148")
                             .withBody(
                                     "application/json",
-                                    JsonMapper.shared().writeValueAsString(Map.of("queues", queues))));
+                                    JsonMapper.shared().writeValueAsString(Map.of("queues", file))));
+            Response declared = load.apply(queues);
             assertThat(declared.status()).as(declared.text()).isBetween(200, 204);
             UnaryOperator<String> read = path ->
                     send(TestUsers.VIEWER, get("/_polyqueue" + path + account)).text();
+            Supplier<String> export = () -> Http.send(Http.request(server.url() + "/_polyqueue/queue-file?" + account)
+                            .header("Authorization", TestUsers.basic(TestUsers.VIEWER)))
+                    .body();
+            String exported = export.get();
+            Response masked = load.apply(exported + "sqs: {queues: [{name: added}]}");
+            assertThat(masked.status()).as(masked.text()).isEqualTo(400);
+            assertThat(masked.text()).containsPattern("(?s)(the endpoint has \\*{4}.*){3}");
+            assertThat(export.get()).isEqualTo(exported);
             for (String api : List.of("SNS", "MNS")) {
                 send(
                         TestUsers.OPERATOR,

@@ -18,7 +18,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
     private static final String TOO_LARGE = "The body must not be larger than " + (ApiRequest.MAX_BODY_BYTES >> 20)
-            + " MiB. To import a larger file, send it in parts (split -l 1000 FILE) or use the console, which does that";
+            + " MiB. To import a larger file, use the import command or the console";
 
     /** Health checks need no slot: only a few wait at a time, and a busy server must not look dead. */
     private static final Pattern HEALTH = Pattern.compile("/health|/actuator/health(/\\w+)?");

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.http;
 
+import java.io.Reader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -120,6 +121,11 @@ public final class JsonBody {
 
     /** A parser without a token limit and outside the memory budget, for code that keeps only a few of the values. */
     public static JsonParser scan(String json) {
+        return SCANNERS.createParser(ObjectReadContext.empty(), json);
+    }
+
+    /** Like {@link #scan(String)}. */
+    public static JsonParser scan(Reader json) {
         return SCANNERS.createParser(ObjectReadContext.empty(), json);
     }
 

@@ -4,6 +4,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
@@ -18,9 +20,14 @@ public final class TextFile {
         return decode(Files.readAllBytes(file));
     }
 
-    /** Like {@link #read}, for a file of any size. Invalid bytes cause a {@code CharacterCodingException}. */
-    public static Reader open(Path file) throws IOException {
-        return new YamlUnicodeReader(Files.newInputStream(file));
+    /** The encoding that {@link #decode} would use for a file that starts with these bytes. */
+    public static Charset charsetOf(byte[] start) {
+        try (YamlUnicodeReader reader = new YamlUnicodeReader(new ByteArrayInputStream(start))) {
+            reader.read(new char[0], 0, 0); // reads only the byte order mark
+            return reader.getEncoding();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     /**

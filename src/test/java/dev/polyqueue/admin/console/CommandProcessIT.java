@@ -11,6 +11,7 @@ import dev.polyqueue.testing.TestServer;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,17 +100,21 @@ class CommandProcessIT {
     }
 
     @Test
-    void aFileLargerThanTheHeapIsImportedAcrossAnInterruptionAndExported() throws IOException {
+    void aFileLargerThanTheHeapIsImportedFromAPipeAcrossAnInterruptionAndExported() throws IOException {
         client.createQueue("orders");
         int lines = 10 * HEAP_MEGABYTES;
         Path file = Files.write(
                 folder.resolve("lines"), Collections.nCopies(lines, "{\"body\":\"" + "x".repeat(150_000) + "\"}"));
-        Process first = start("import", "orders", file.toString(), "--yes");
+        Process first = start("import", "orders", "-", "--yes");
+        try (OutputStream pipe = first.getOutputStream()) {
+            Files.copy(file, pipe);
+        }
         await().pollInterval(Duration.ofMillis(20))
                 .until(() -> !client.bodies("orders").isEmpty() || !first.isAlive());
 
-        String line = interrupt(first).split("To continue, add --from-line ")[1].strip();
-        end(start("import", "orders", file.toString(), "--yes", "--from-line", line), 0);
+        String next =
+                interrupt(first).split("To continue, add --from-message ")[1].strip();
+        end(start("import", "orders", file.toString(), "--yes", "--from-message", next), 0);
 
         assertThat(end(start("export", "orders"), 0)).startsWith("Exported " + lines + " messages");
         assertThat(Files.size(folder.resolve("out"))).isGreaterThan(Files.size(file));

@@ -328,9 +328,9 @@ class CommandsIT {
     }
 
     @Test
-    void anImportAsksNamesRefusedLinesAndCanBeContinued() throws IOException {
+    void anImportAsksAndCanBeContinued() throws IOException {
         client.createQueue("orders");
-        String lines = "\r\n" + "{\"body\": \"é\"}\r\n".repeat(501) + "\r\nnonsense\r\n{\"body\": \"last\"}";
+        String lines = "\r\n" + "{\"body\": \"é\"}\r\n".repeat(502) + "\r\n{\"body\": \"last\"}";
         Path file = Files.writeString(folder.resolve("lines"), lines, StandardCharsets.UTF_16);
 
         assertThat(run(1, "import orders " + file)).contains("Found 503 messages", "add --yes");
@@ -338,13 +338,12 @@ class CommandsIT {
                         .get("selected")
                         .intValue())
                 .isEqualTo(503);
-        run(0, "import orders -y --from-line 505 " + file);
+        run(0, "import orders -y --from-message 503 " + file);
         assertThat(client.bodies("orders")).containsExactly("last");
 
-        assertThat(run(1, "import orders -y " + file))
-                .contains("Imported 502 of 503 messages", "Line 504: ", "refused 1 line");
+        assertThat(run(0, "import orders -y " + file)).contains("Imported 503 of 503 messages");
         assertThat(json(client, "find orders --where bodyContains=é --limit 1000"))
-                .hasSize(501);
+                .hasSize(502);
     }
 
     @Test

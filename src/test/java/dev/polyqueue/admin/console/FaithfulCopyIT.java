@@ -73,12 +73,12 @@ class FaithfulCopyIT {
     }
 
     @Test
-    void eachSdkReadsByDefaultWhatTheOtherSent() {
+    void withConvertedBodiesEachSdkReadsWhatTheOtherSent() {
         TestQueue mns = Mns.shared().queue();
         client.send(from, TEXT);
-        load(in(mns, "/import"), export("/from/export"));
+        load(in(mns, "/import") + "&convertBodies=true", export("/from/export"));
         String file = export(in(mns, "/export"));
-        load("/to/import", file);
+        load("/to/import?convertBodies=true", file);
         TestQueue copy = Mns.shared().queue();
         load(in(copy, "/import"), file);
 
@@ -92,7 +92,7 @@ class FaithfulCopyIT {
         TestQueue mns = Mns.shared().queue();
         client.send(from, "plain");
         load(in(mns, "/import") + "&convertBodies=false", export("/from/export"));
-        JsonNode done = load("/to/import", export(in(mns, "/export")));
+        JsonNode done = load("/to/import?convertBodies=true", export(in(mns, "/export")));
         load(
                 "/to/import",
                 "{\"id\":\"1\",\"state\":\"delayed\",\"body\":\"SGVsbG8=\",\"priority\":8,\"systemAttributes\":{}}");
@@ -144,7 +144,8 @@ class FaithfulCopyIT {
         JsonNode done = load("/b.fifo/import?messageGroup=g", export("/from/export"));
 
         assertThat(receive(fifo)).extracting(Message::body).containsExactly("1", "2", "2", "3");
-        assertThat(done.at("/differences").toString()).isEqualTo("[{\"kind\":\"receiveCount\",\"messages\":1}]");
+        assertThat(done.at("/differences").toString())
+                .isEqualTo("[{\"kind\":\"receiveCount\",\"text\":\"Receive count reset\",\"messages\":1}]");
     }
 
     @Test
@@ -197,7 +198,7 @@ class FaithfulCopyIT {
         JsonNode written = load("/b.fifo/import", "{\"body\":\"1\",\"messageGroup\":\"order 42\"}");
 
         assertThat(client.listed("channel", "/oci/messages")).hasSize(2).doesNotHaveDuplicates();
-        assertThat(written.at("/refused").intValue()).isOne();
+        assertThat(written.at("/detail").asString()).contains("refuses 1 of 1", "MessageGroupId");
     }
 
     @ParameterizedTest
@@ -208,10 +209,11 @@ class FaithfulCopyIT {
                 "body":"SGk=","attributes":[{"name":"a","type":"NUMBER","value":"1,5"},\
                 {"name":"b","type":"NUMBER","value":"1.5"}]}""";
 
-        JsonNode done = load(in(mns, "/import"), "{" + exported + "," + rest + "\n{" + rest);
+        String path = in(mns, "/import") + "&convertBodies=false";
+        JsonNode done = load(path, "{" + exported + "," + rest);
 
         assertThat(done.findValuesAsString("kind")).containsExactly("attributeType");
-        assertThat(done.at("/refusals").findValuesAsString("line")).containsExactly("2");
+        assertThat(load(path, "{" + rest).at("/detail").asString()).contains("must be a number");
         JsonNode copy = JsonMapper.shared().readTree(export(in(mns, "/export"))).get("attributes");
         assertThat(copy.findValuesAsString("type")).containsExactly("STRING", "NUMBER");
         assertThat(copy.findValuesAsString("value")).containsExactly("1,5", "1.5");
@@ -240,9 +242,9 @@ class FaithfulCopyIT {
                 {"api":"MNS","body":"SGk=","delay":7200,"deadLetterSource":"jobs","receiveCount":2,\
                 "attributes":[{"name":"a","type":"BINARY","value":"AAE="}],"systemAttributes":{"baggage":"a=b"}}""";
 
-        assertThat(load("/to/import", line).findValuesAsString("kind"))
+        assertThat(load("/to/import?convertBodies=true", line).findValuesAsString("kind"))
                 .containsExactly("receiveCount", "deadLetterSource", "traceContext", "delayShortened");
-        JsonNode done = load("/oci/import", line);
+        JsonNode done = load("/oci/import?convertBodies=true", line);
         assertThat(done.findValuesAsString("kind"))
                 .containsExactly("receiveCount", "deadLetterSource", "attributeType", "traceContext");
         assertThat(done.at("/leftOut/0").stringValue()).isEqualTo("delay");
@@ -265,7 +267,7 @@ class FaithfulCopyIT {
         assertThat(load("/to/import", "{\"body\":\"Zoë\"}".getBytes(Charset.forName("windows-1252")))
                         .toString())
                 .contains("Windows-1252");
-        assertThat(load("/to/import", new byte[17 << 20]).toString()).contains("16 MiB", "split -l");
+        assertThat(load("/to/import", new byte[17 << 20]).toString()).contains("16 MiB", "import command");
         assertThat(receive(to)).isEmpty();
     }
 

@@ -199,7 +199,7 @@ class IdempotencyIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anImportThatFailsHalfwaySaysWhichLinesAreStored(boolean inCommit) {
-        String file = "{'body':'early'}\n".repeat(499) + "{}\n{'body':'early'}\n" + ORDER + "\n{'body':'late'}\n{}";
+        String file = "{'body':'early'}\n".repeat(499) + "\n{'body':'early'}\n" + ORDER + "\n{'body':'late'}";
         fail(inCommit ? IN_COMMIT : BEFORE_COMMIT, STATEMENT_TIMEOUT);
         HttpResponse<String> stopped = post(first, "/queues/orders/import", file);
         recover();
@@ -207,8 +207,7 @@ class IdempotencyIT {
         JsonNode result = json(stopped);
         assertThat(result.path("sent").asInt(0)).isEqualTo(500);
         assertThat(result.get("stoppedAt").intValue()).isEqualTo(502);
-        assertThat(result.get("refused").intValue()).isOne();
-        assertThat(result.get("refusals").findValuesAsString("line")).containsExactly("500");
+        assertThat(result.get("stoppedAtMessage").intValue()).isEqualTo(501);
         assertThat(result.get("stoppedBecause").stringValue()).isEqualTo("The database is not responding");
         assertThat(result.path("unknownThrough").asInt(0)).isEqualTo(inCommit ? 503 : 0);
         assertReplayed(stopped, post(second, "/queues/orders/import", file));

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Extended;
@@ -41,10 +42,14 @@ class ImportBrowserIT {
         }
     }
 
-    private void load(String queue, Path folder, String text, String encoding) throws IOException {
+    private void choose(String page, Path folder, String text, String encoding) throws IOException {
         Path file = Files.write(folder.resolve("m.ndjson"), text.getBytes(Charset.forName(encoding)));
-        pages.open("SQS/" + client.account + "/us-east-1/" + queue + "/import");
+        pages.open(page + "/import");
         pages.see(By.cssSelector("input[type=file]")).sendKeys(file.toString());
+    }
+
+    private void load(String queue, Path folder, String text, String encoding) throws IOException {
+        choose(client.pathOf(queue), folder, text, encoding);
         pages.press("Import");
     }
 
@@ -61,12 +66,48 @@ class ImportBrowserIT {
     }
 
     @Test
-    void aRejectedLineIsExplainedInTheConsolesWords(@TempDir Path folder) throws IOException {
+    void aFileInAnotherFormatIsShownTheFieldsByTheirRealNames(@TempDir Path folder) throws IOException {
         client.createQueue("q");
 
-        load("q", folder, "{}", "UTF-8");
+        load("q", folder, "{\"Text\": \"x\"}\n".repeat(600), "UTF-8");
 
-        pages.seeText("The request must contain “Body”.");
+        pages.seeText("Line 1: Unknown field Text");
+        assertThat(pages.texts(".compose .alarm"))
+                .singleElement(STRING)
+                .contains("messageGroup", "{\"body\": \"Hello\"}")
+                .doesNotContain("Message group");
+        pages.picture("import-format");
+    }
+
+    @Test
+    void aCheckSendsNothingAndTheOutputOfTheAwsCliArrivesOnce(@TempDir Path folder) throws IOException {
+        client.createQueue("q");
+        String others = "[" + "{\"Body\": \"x\"},".repeat(599) + "{\"Body\": \"" + "x".repeat(100_000) + "\"}]";
+
+        choose(client.pathOf("q"), folder, ImportIT.received() + others + ImportIT.received(), "UTF-8");
+        pages.press("Check only");
+        pages.seeText("Found 603 messages to import");
+        pages.seeText("in the file: 5 messages");
+        assertThat(client.bodies("q")).isEmpty();
+        pages.press("Import");
+
+        pages.seeText("Imported 603 messages");
+        assertThat(client.change("GET", "/q/export", "").body()).hasLineCount(603);
+    }
+
+    @Test
+    void bodiesEnterMnsOnlyAfterAChoice(@TempDir Path folder) throws IOException {
+        client.declare("mns: {queues: [{name: q}]}");
+
+        choose(client.pathOf("q"), folder, "{\"api\": \"SQS\", \"body\": \"Hello\"}", "UTF-8");
+        pages.press("Import");
+        pages.seeText("Choose whether to encode the bodies");
+        pages.picture("import-mns");
+        pages.see(By.xpath("//label[.='Encode them in Base64']")).click();
+        pages.press("Import");
+
+        pages.seeText("Imported 1 message");
+        assertThat(client.bodies("q")).containsExactly("SGVsbG8=");
     }
 
     @Test

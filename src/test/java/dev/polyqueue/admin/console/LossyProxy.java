@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -52,9 +53,10 @@ final class LossyProxy implements AutoCloseable {
                             exchange.getRequestMethod(),
                             BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
             String key = exchange.getRequestHeaders().getFirst(KEY);
-            if (key != null) {
-                request.header(KEY, key)
-                        .header("Content-Type", exchange.getRequestHeaders().getFirst("Content-Type"));
+            for (String name : List.of(KEY, "Content-Type")) {
+                exchange.getRequestHeaders()
+                        .getOrDefault(name, List.of())
+                        .forEach(value -> request.header(name, value));
             }
             HttpResponse<String> response = Http.send(request);
             if (key == null || !keys.add(key)) {

@@ -126,7 +126,7 @@ class LostConnectionBrowserIT {
                 """);
 
         pages.press("Import");
-        pages.seeText("Stopped after line 1,000");
+        pages.seeText("Stopped after message 1,000");
         pages.press("Import");
 
         pages.seeText("Imported 1,100 messages");
@@ -140,7 +140,7 @@ class LostConnectionBrowserIT {
         server.database().jdbc().update("UPDATE idempotency_key SET status = NULL WHERE account = ?", client.account);
 
         pages.press("Import");
-        pages.seeText("Lines 501 to 1,000 may have been stored");
+        pages.seeText("Messages 501 to 1,000 may have been stored");
         pages.press("Skip them");
 
         pages.seeText("Imported 600 messages");
@@ -154,7 +154,9 @@ class LostConnectionBrowserIT {
         AtomicInteger parts = new AtomicInteger();
         intercept(QUEUES + "/orders/import", exchange -> {
             HttpHandler upstream = askServer(exchange);
-            (parts.incrementAndGet() == 2 ? answer(502, "text/html", "<h1>Bad Gateway</h1>") : upstream)
+            (exchange.getRequestURI().getPath().endsWith("/import") && parts.incrementAndGet() == 2
+                            ? answer(502, "text/html", "<h1>Bad Gateway</h1>")
+                            : upstream)
                     .handle(exchange);
         });
         open(client.pathOf("orders") + "/import");

@@ -41,11 +41,11 @@ class TransferBrowserIT {
     }
 
     @Test
-    void anImportNamesTheLinesThatWereRefused(@TempDir Path folder) throws IOException {
+    void anImportNamesTheLinesThatAreRefusedAndSendsNothing(@TempDir Path folder) throws IOException {
         client.createQueue("copies");
         StringBuilder lines = new StringBuilder();
         for (int i = 1; i <= 1200; i++) { // more than are sent at once
-            lines.append(i == 700 ? "{\"body\": \"\"}\n" : i == 1100 ? "order\n" : "{\"body\": \"order " + i + "\"}\n");
+            lines.append(i == 700 || i == 1100 ? "{\"body\": \"\"}\n" : "{\"body\": \"order " + i + "\"}\n");
         }
         Path file = Files.writeString(folder.resolve("orders.ndjson"), lines);
         open("copies");
@@ -54,11 +54,11 @@ class TransferBrowserIT {
         pages.see(By.cssSelector("input[type=file]")).sendKeys(file.toString());
         pages.press("Import");
 
-        pages.seeText("Imported 1,198 messages from orders.ndjson. 2 lines were rejected.");
+        pages.seeText("Nothing was imported. The queue refuses 2 of 1,200 messages.");
         pages.seeText("Line 700");
-        pages.seeText("Line 1,100");
+        pages.seeText("(and 1 more)");
         pages.picture("import");
-        assertThat(client.get("/copies").at("/visible").intValue()).isEqualTo(1198);
+        assertThat(client.bodies("copies")).isEmpty();
     }
 
     @Test

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -158,33 +157,31 @@ class TransferIT {
     }
 
     @Test
-    void refusedLinesAreNamedAndTheOthersAreSentInOrder() {
-        client.createQueue(
-                "checked.fifo",
-                Map.of(
-                        QueueAttributeName.FIFO_QUEUE, "true",
-                        QueueAttributeName.CONTENT_BASED_DEDUPLICATION, "true"));
-
-        JsonNode done = load("/checked.fifo/import", """
+    void anInvalidMessageStopsTheWholeRequestAndADuplicateOnlyItself() {
+        client.createFifoQueue("checked.fifo");
+        String file = """
                 {"body": "1", "messageGroup": "g"}
-                {"body": "2"}
 
-                not JSON
-                {"body": "3", "messageGroup": "g", "priority": 8}
+                {"body": "2", "messageGroup": "g", "priority": 8}
                 {"body": "1", "messageGroup": "g"}
-                {"text": "4"}
-                {"body": "5", "messageGroup": "g"}
-                """);
+                {"body": "3", "messageGroup": "g"}
+                """;
+        String invalid = file + "{\"body\": \"\", \"messageGroup\": \"g\"}";
+
+        assertThat(load("/checked.fifo/import", invalid).at("/detail").stringValue())
+                .contains("refuses 1 of 5 messages", "Line 6 (message 5): ");
+        assertThat(load("/checked.fifo/import/check", invalid).at("/refusals").findValuesAsString("line"))
+                .containsExactly("6");
+        assertThat(load("/checked.fifo/import/check", file).at("/refused").intValue())
+                .isZero();
+        assertThat(bodies("/checked.fifo/messages")).isEmpty();
+
+        JsonNode done = load("/checked.fifo/import", file);
 
         assertThat(done.at("/sent").intValue()).isEqualTo(3);
-        assertThat(done.at("/refused").intValue()).isEqualTo(4);
-        assertThat(done.at("/refusals"))
-                .extracting(refusal -> refusal.at("/line").intValue())
-                .containsExactly(2, 4, 6, 7);
-        assertThat(done.at("/refusals/0/message").stringValue())
-                .isEqualTo("The request must contain the parameter MessageGroupId.");
+        assertThat(done.at("/refusals").findValuesAsString("line")).containsExactly("4");
         assertThat(done.at("/leftOut/0").stringValue()).isEqualTo("priority");
-        assertThat(bodies("/checked.fifo/messages")).containsExactly("1", "3", "5");
+        assertThat(bodies("/checked.fifo/messages")).containsExactly("1", "2", "3");
     }
 
     @Test
@@ -192,7 +189,7 @@ class TransferIT {
         TestQueue mns = Mns.shared().queue();
         String queue = client.createQueue("mixed");
         client.sendWithAttribute(queue, "moved", "color", "red");
-        String path = "/" + mns.name() + "/import?api=MNS&account=" + Mns.ACCOUNT;
+        String path = "/" + mns.name() + "/import?convertBodies=true&api=MNS&account=" + Mns.ACCOUNT;
 
         JsonNode done = load(path, export("/mixed/export").body());
 
@@ -204,7 +201,10 @@ class TransferIT {
         String back = client.request(
                         "GET", "/_polyqueue/queues/" + mns.name() + "/export?api=MNS&account=" + Mns.ACCOUNT, Map.of())
                 .body();
-        assertThat(load("/mixed/import", back).at("/sent").intValue()).isEqualTo(1);
+        assertThat(load("/mixed/import?convertBodies=false&account=" + client.account, back)
+                        .at("/sent")
+                        .intValue())
+                .isEqualTo(1);
         assertThat(client.get("/mixed/messages?attribute.color=red").at("/messages"))
                 .hasSize(2);
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A line of an export file.
  *
- * @param api the API that the message comes from. An import converts only lines that have it
+ * @param api the API that the message comes from. An import converts bodies by it
  * @param delay the seconds that a delayed message still had to wait; absent for other messages
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

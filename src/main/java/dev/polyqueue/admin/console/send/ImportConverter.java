@@ -1,36 +1,28 @@
 package dev.polyqueue.admin.console.send;
 
-import dev.polyqueue.admin.InputErrors;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
-import dev.polyqueue.platform.http.JsonBody;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns the lines of one import into messages that the queue accepts, and notes what they lose. The body and the delay
- * of a line without an {@code api} stay as they were written.
+ * Turns the messages of one import into those that the queue accepts, and notes what they lose. The names and the delay
+ * of a handwritten message stay as they are.
  */
 final class ImportConverter {
-
-    /** The fields of an export that a send ignores. */
-    private static final Set<String> READ_ONLY = Set.of("api", "id", "receiveCount", "deadLetterSource", "error");
 
     /** @param leftOut the fields that the queue does not support */
     record Converted(OutgoingMessage message, Set<Field> leftOut, Set<ImportDifference> differences) {}
@@ -41,70 +33,93 @@ final class ImportConverter {
     private final QueueAdminAdapter target;
     private final Set<Field> supported;
     private final MessageSender sender;
-    private final JsonMapper json;
     private final MessageFitter fitter;
 
-    ImportConverter(Queue queue, ImportOptions options, ApiRegistry apis, MessageSender sender, JsonMapper json) {
+    ImportConverter(Queue queue, ImportOptions options, ApiRegistry apis, MessageSender sender) {
         this.queue = queue;
         this.options = options;
         this.apis = apis;
         this.target = apis.of(queue);
         this.supported = target.messageFields(queue);
         this.sender = sender;
-        this.json = json;
         this.fitter = new MessageFitter(this::isAccepted, queue.isFifo());
     }
 
-    /** @throws InvalidRequestException if the line is not a message that the queue accepts */
-    Converted convert(String line) {
-        Map<String, String> facts = JsonBody.scalars(line.getBytes(StandardCharsets.UTF_8), READ_ONLY);
-        if (facts.containsKey("error")) {
-            throw new InvalidRequestException("The export failed here: " + facts.get("error"));
+    /** @throws InvalidRequestException if only the user can say how to send the message. Its code names the option */
+    void checkOptions(FileMessage read) {
+        if (queue.isFifo()
+                && Stream.of(read.message().messageGroup(), read.message().channel(), options.messageGroup())
+                        .allMatch(Objects::isNull)) {
+            throw InvalidRequestException.refused(
+                    400,
+                    "MessageGroupNeeded",
+                    read.place() + " has no " + (queue.hasFifoChannels() ? "channel" : "message group")
+                            + ", which a FIFO queue needs.");
         }
-        OutgoingMessage original = parse(line);
+        if (changesEncoding(source(read)) && options.convertBodies() == null) {
+            throw InvalidRequestException.refused(
+                    400,
+                    "ConvertBodiesNeeded",
+                    (target.hasBase64Bodies()
+                                    ? "Choose whether to encode the bodies in Base64 on their way into MNS."
+                                    : "Choose whether to decode the bodies from Base64 on their way out of MNS.")
+                            + " Its SDKs for Java, Python and PHP use Base64, and those for Node and Go do not.");
+        }
+    }
+
+    /** @throws InvalidRequestException if the queue does not accept the message */
+    Converted convert(FileMessage read) {
+        OutgoingMessage original = read.message();
         String group = supported.contains(Field.CHANNEL) ? original.channel() : original.messageGroup();
         String otherGroup = supported.contains(Field.CHANNEL) ? original.messageGroup() : original.channel();
         if (group != null || otherGroup == null) {
-            return convert(original, facts, group != null ? group : options.messageGroup());
+            return convert(read, group != null ? group : options.messageGroup());
         }
         if (queue.isFifo()) {
-            return convert(original, facts, otherGroup);
+            return convert(read, otherGroup);
         }
         // A standard queue works without the group, whose name the other API may not allow
         try {
-            return convert(original, facts, facts.containsKey("api") ? otherGroup : null);
+            return convert(read, read.api() != null ? otherGroup : null);
         } catch (InvalidRequestException _) {
-            return convert(original, facts, null);
+            return convert(read, null);
         }
     }
 
     /** @param group the message group or channel, whichever the queue has */
-    private Converted convert(OutgoingMessage original, Map<String, String> facts, @Nullable String group) {
-        QueueAdminAdapter source = source(facts.get("api"));
+    private Converted convert(FileMessage read, @Nullable String group) {
+        OutgoingMessage original = read.message();
+        QueueAdminAdapter source = source(read);
         Set<ImportDifference> differences = EnumSet.noneOf(ImportDifference.class);
-        String deduplicationId =
-                original.deduplicationId() == null && (source != null || options.messageGroup() != null)
-                        ? facts.get("id")
-                        : original.deduplicationId();
         OutgoingMessage message = new OutgoingMessage(
-                        source == null ? original.body() : body(original.body(), source, differences),
+                        body(original.body(), source, differences),
                         original.attributes(),
                         source == null ? original.delay() : delay(original.delay(), differences),
                         original.priority(),
                         group,
                         group,
-                        deduplicationId,
+                        deduplicationId(read),
                         original.systemAttributes())
                 .only(supported);
-        boolean isExported = source != null || facts.containsKey("id");
-        if (isExported && !isAccepted(message)) {
+        NewMessage stored;
+        try {
+            stored = sender.check(queue, message);
+        } catch (InvalidRequestException refused) {
+            if (source == null && read.id() == null) {
+                throw refused;
+            }
             message = fitter.fit(message, differences);
+            stored = sender.check(queue, message);
         }
-        compare(original, sender.check(queue, message).attributes(), differences);
-        if (!facts.getOrDefault("receiveCount", "0").equals("0")) {
+        if (options.group() == null && sender.isSkippedByAllGroups(queue, stored)) {
+            throw new InvalidRequestException("The message matches no enabled consumer group's filter, so it would be"
+                    + " dropped. Import it into one group");
+        }
+        compare(original, stored.attributes(), differences);
+        if (read.wasReceived()) {
             differences.add(ImportDifference.RECEIVE_COUNT);
         }
-        if (facts.containsKey("deadLetterSource")) {
+        if (read.isDeadLetter()) {
             differences.add(ImportDifference.DEAD_LETTER_SOURCE);
         }
         Set<Field> leftOut = original.fields();
@@ -117,6 +132,13 @@ final class ImportConverter {
         return new Converted(message, leftOut, differences);
     }
 
+    /** A dead letter's source may still remember its deduplication ID, so it gets its message ID, as in SQS. */
+    private @Nullable String deduplicationId(FileMessage read) {
+        String given = read.message().deduplicationId();
+        boolean takesId = given == null ? read.api() != null || options.messageGroup() != null : read.isDeadLetter();
+        return takesId && read.id() != null ? read.id() : given;
+    }
+
     private boolean isAccepted(OutgoingMessage message) {
         try {
             sender.check(queue, message.only(supported));
@@ -126,30 +148,24 @@ final class ImportConverter {
         }
     }
 
-    private OutgoingMessage parse(String line) {
-        try (JsonParser parser = JsonBody.open(line)) {
-            OutgoingMessage message = json.readValue(parser, OutgoingMessage.class);
-            if (message == null) {
-                throw new InvalidRequestException("The line must be a JSON object");
-            }
-            return message;
-        } catch (JacksonException invalid) {
-            throw new InvalidRequestException(InputErrors.ofJson("line", invalid));
-        }
-    }
-
-    private @Nullable QueueAdminAdapter source(@Nullable String name) {
-        return name == null
+    private @Nullable QueueAdminAdapter source(FileMessage read) {
+        return read.api() == null
                 ? null
                 : apis.all().stream()
-                        .filter(api -> api.api().name().equals(name))
+                        .filter(api -> api.api().name().equals(read.api()))
                         .findFirst()
-                        .orElseThrow(() -> new InvalidRequestException("api must be SQS, OCI or MNS, not " + name));
+                        .orElseThrow(() -> read.place().notAMessage("api must be SQS, OCI or MNS, not " + read.api()));
+    }
+
+    /** @param source null for a handwritten message, whose body is plain text */
+    private boolean changesEncoding(@Nullable QueueAdminAdapter source) {
+        return (source != null && source.hasBase64Bodies()) != target.hasBase64Bodies();
     }
 
     /** Gives the body the form in which the target's SDKs read what the source's SDKs sent. */
-    private @Nullable String body(@Nullable String body, QueueAdminAdapter source, Set<ImportDifference> differences) {
-        if (body == null || !options.convertBodies() || source.hasBase64Bodies() == target.hasBase64Bodies()) {
+    private @Nullable String body(
+            @Nullable String body, @Nullable QueueAdminAdapter source, Set<ImportDifference> differences) {
+        if (body == null || !changesEncoding(source) || !Boolean.TRUE.equals(options.convertBodies())) {
             return body;
         }
         if (target.hasBase64Bodies()) {

@@ -2,33 +2,37 @@ package dev.polyqueue.admin.console.send;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** A way in which an imported message differs from the exported one, besides its ID and send time. */
+/** A way in which the imported messages differ from the file's, besides their IDs and send times. */
 enum ImportDifference {
-    /** It had been received, and now starts visible with a count of 0. */
+    @JsonProperty("repeated")
+    REPEATED("Left out as a repeat of an earlier message in the file"),
     @JsonProperty("receiveCount")
-    RECEIVE_COUNT,
-    /** It was a dead letter, and can no longer be redriven. */
+    RECEIVE_COUNT("Receive count reset"),
     @JsonProperty("deadLetterSource")
-    DEAD_LETTER_SOURCE,
-    /** The queue's API lacks the type of one of its attributes, or a value does not suit its type. */
+    DEAD_LETTER_SOURCE("Dead letter's source dropped, so it cannot be redriven"),
+    /** The queue's API lacks the type, or the value does not suit it. */
     @JsonProperty("attributeType")
-    ATTRIBUTE_TYPE,
-    /** The queue's API cannot store its trace context. */
+    ATTRIBUTE_TYPE("Attribute stored as text, or as the closest type that this queue has"),
     @JsonProperty("traceContext")
-    TRACE_CONTEXT,
-    /** Its delay was cut to the API's maximum. */
+    TRACE_CONTEXT("Trace context dropped"),
     @JsonProperty("delayShortened")
-    DELAY_SHORTENED,
-    /** It comes from MNS, but its body is not Base64-encoded text, so it was not decoded. */
+    DELAY_SHORTENED("Delay shortened to the maximum"),
     @JsonProperty("bodyNotDecoded")
-    BODY_NOT_DECODED,
-    /** It lost an attribute without a value, which the queue's API does not allow. */
+    BODY_NOT_DECODED("Body not decoded, because it is not Base64-encoded text"),
     @JsonProperty("emptyAttribute")
-    EMPTY_ATTRIBUTE,
-    /** The queue's API does not allow the name of one of its attributes. */
+    EMPTY_ATTRIBUTE("Empty attribute dropped, because this queue allows none"),
     @JsonProperty("attributeRenamed")
-    ATTRIBUTE_RENAMED,
-    /** The FIFO queue's API does not allow the name of its message group or channel. */
+    ATTRIBUTE_RENAMED("Attribute renamed, because this queue does not allow its name"),
     @JsonProperty("groupRenamed")
-    GROUP_RENAMED
+    GROUP_RENAMED("Message group or channel renamed, because this queue does not allow its name");
+
+    private final String text;
+
+    ImportDifference(String text) {
+        this.text = text;
+    }
+
+    String text() {
+        return text;
+    }
 }

@@ -27,6 +27,9 @@ final class MessageExport implements AutoCloseable {
 
     record Step(List<FoundMessage> messages, boolean isLast) {}
 
+    /** How the error in a failed export's last line begins. */
+    static final String INCOMPLETE = "This file is incomplete";
+
     private static final FailureLog failures = new FailureLog(MessageExport.class);
 
     /** Writes ASCII, which survives a shell that decodes a program's output in a code page. */
@@ -99,7 +102,7 @@ final class MessageExport implements AutoCloseable {
                     : "the database did not respond";
         }
         String line = JSON.writeValueAsString(
-                Map.of("error", "This file is incomplete because " + reason + ". Export the messages again"));
+                Map.of("error", INCOMPLETE + " because " + reason + ". Export the messages again"));
         return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 

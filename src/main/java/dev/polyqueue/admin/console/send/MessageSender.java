@@ -122,6 +122,14 @@ class MessageSender {
         return api.newMessage(queue, message);
     }
 
+    /** Whether the queue would drop the message, unless it is sent to one group. */
+    boolean isSkippedByAllGroups(Queue queue, NewMessage message) {
+        return apis.of(queue) instanceof ConsumerGroupActions api
+                && queue.consumerGroups().stream()
+                        .allMatch(group ->
+                                api.whySkipped(group, message.attributes()).isPresent());
+    }
+
     private static String name(Field field) {
         return field.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace(" id", " ID");
     }

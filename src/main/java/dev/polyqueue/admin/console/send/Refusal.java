@@ -1,4 +1,16 @@
 package dev.polyqueue.admin.console.send;
 
-/** @param line the line number, starting at 1 */
-record Refusal(int line, String message) {}
+/**
+ * The messages of a file that were refused for one reason.
+ *
+ * @param line the line in which the first of them begins, starting at 1
+ * @param place that line in words, with the message's number if it differs
+ * @param message the reason
+ * @param messages how many they are
+ */
+record Refusal(long line, String place, String message, int messages) {
+
+    Refusal plusOne() {
+        return new Refusal(line, place, message, messages + 1);
+    }
+}

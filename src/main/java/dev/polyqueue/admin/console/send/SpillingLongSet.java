@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The file is a series of hash tables with linear probing. When the last is half full, one of twice its size is
  * added, so nothing is ever rehashed. A table's position, counted in slots, is its size less that of the first.
  */
-final class SpillingLongSet implements AutoCloseable {
+public final class SpillingLongSet implements AutoCloseable {
 
     private static final long FIRST_TABLE_SLOTS = 1 << 16;
 
@@ -41,7 +41,7 @@ final class SpillingLongSet implements AutoCloseable {
     private boolean closed;
 
     /** @param directory where to create the file, if one is needed */
-    SpillingLongSet(int maxOnHeap, Path directory) {
+    public SpillingLongSet(int maxOnHeap, Path directory) {
         this.maxOnHeap = maxOnHeap;
         this.directory = directory;
     }
@@ -51,7 +51,7 @@ final class SpillingLongSet implements AutoCloseable {
      *
      * @throws UncheckedIOException if the file cannot be written
      */
-    synchronized boolean add(long number) {
+    public synchronized boolean add(long number) {
         if (closed || onHeap.contains(number)) {
             return false;
         }
@@ -61,7 +61,7 @@ final class SpillingLongSet implements AutoCloseable {
         try {
             if (file == null) {
                 file = FileChannel.open(
-                        Files.createTempFile(directory, "polyqueue-export", null), READ, WRITE, DELETE_ON_CLOSE);
+                        Files.createTempFile(directory, "polyqueue-ids", null), READ, WRITE, DELETE_ON_CLOSE);
             }
             return addTo(file, number);
         } catch (IOException failure) {

@@ -20,9 +20,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -118,28 +120,42 @@ class TransferController {
     }
 
     /**
-     * Imports messages into a queue in any API. The body is a file from {@code exportMessages}, up to 16 MiB and
-     * 50,000 lines. The messages are sent in order, and the queue's API validates each one. With curl, use
-     * {@code --data-binary @file}.
-     *
-     * @param group the only consumer group that gets the messages, whatever its filter. A dead-letter group stands
-     *     for its consumer group. By default, every group whose filter matches
-     * @param messageGroup the message group or channel for lines that have none, which a FIFO queue needs
-     * @param convertBodies whether to Base64-encode the bodies that come into MNS from another API, and to decode those
-     *     that leave it. The MNS SDKs for Java, Python and PHP expect that
+     * Imports messages into a queue in any API. All of them are checked first, and none is sent if one is invalid. The
+     * body has up to 16 MiB and 50,000 messages: those from {@code exportMessages} or {@code aws sqs receive-message},
+     * one after another or in arrays. With curl, use {@code --data-binary @file}.
      */
     @PostMapping("/import")
     Imported importMessages(
             QueueReference reference,
-            @RequestParam(required = false) @Nullable String group,
-            @RequestParam(required = false) @Nullable String messageGroup,
-            @RequestParam(defaultValue = "true") boolean convertBodies,
+            ImportOptions options,
             HttpServletRequest request,
-            @RequestBody byte[] file) {
-        if (!String.valueOf(request.getContentType()).startsWith(LINES)) {
-            throw new InvalidRequestException("Send the lines with the header Content-Type: " + LINES);
+            @RequestBody(required = false) byte @Nullable [] file) {
+        byte[] bytes = bytes(request, file);
+        return imports.importFile(catalog.findToChange(reference), options, bytes);
+    }
+
+    /**
+     * Checks a file as {@code importMessages} does, and sends nothing.
+     *
+     * <p>To import a file of any size, check its first bytes with {@code from=start}, and go on as the answer's
+     * {@code part} says. If nothing is refused, import each part's bytes with its {@code from} and {@code repeats}, and
+     * with {@code more=true}.
+     */
+    @PostMapping("/import/check")
+    Imported checkImport(
+            QueueReference reference,
+            ImportOptions options,
+            HttpServletRequest request,
+            @RequestBody(required = false) byte @Nullable [] file) {
+        byte[] bytes = bytes(request, file);
+        return imports.check(catalog.findToChange(reference), options, bytes);
+    }
+
+    private static byte[] bytes(HttpServletRequest request, byte @Nullable [] body) {
+        String type = String.valueOf(request.getContentType());
+        if (!type.startsWith(LINES) && !type.startsWith(MediaType.APPLICATION_JSON_VALUE)) {
+            throw new InvalidRequestException("Send the file with the header Content-Type: " + LINES);
         }
-        return imports.importFile(
-                catalog.findToChange(reference), new ImportOptions(group, messageGroup, convertBodies), file);
+        return Objects.requireNonNullElse(body, new byte[0]);
     }
 }
