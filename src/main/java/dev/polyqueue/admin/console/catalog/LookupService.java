@@ -42,7 +42,6 @@ class LookupService {
 
     /** @throws InvalidRequestException if there is none, or none with the group */
     List<Candidate> candidates(QueueReference reference, @Nullable String group) {
-        catalog.refresh(); // a new queue may have made the name ambiguous
         List<Entry> inScope = catalog.all().stream()
                 .filter(entry -> reference.isInScope(entry.queue().key(), apis.of(entry.queue())))
                 .toList();
@@ -123,7 +122,7 @@ class LookupService {
     private String uniqueName(Entry entry) {
         QueueKey key = entry.queue().key();
         QueueReference byName = new QueueReference(entry.name(), null, null, null);
-        boolean isShared = catalog.all().stream()
+        boolean isShared = catalog.paced().stream()
                 .filter(other -> !other.queue().key().equals(key))
                 .filter(other -> other.queue().key().sibling(key.name()).equals(key))
                 .anyMatch(other -> matches(other, byName, true).findAny().isPresent());
@@ -154,6 +153,6 @@ class LookupService {
     }
 
     private boolean exists(QueueKey key) {
-        return catalog.all().stream().anyMatch(entry -> entry.queue().key().equals(key));
+        return catalog.paced().stream().anyMatch(entry -> entry.queue().key().equals(key));
     }
 }

@@ -26,10 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/**
- * A cached list of the queues of all APIs. It is reloaded after any queue has changed. With thousands of queues,
- * reloads are paced so that they take at most 5 % of the time.
- */
+/** A cached list of the queues of all APIs. It is reloaded after any queue has changed. */
 @Component
 @ConditionalOnConsole
 public final class QueueCatalog {
@@ -69,21 +66,28 @@ public final class QueueCatalog {
         this.redactor = redactor;
     }
 
+    /** All queues, with every change that any server has made so far. */
     public synchronized List<Entry> all() {
         long start = System.nanoTime();
-        if (start - readAgainAt >= 0) {
-            long number = queues.changeNumber();
-            if (number != changeNumber) {
-                entries = read();
-                changeNumber = number;
-                long end = System.nanoTime();
-                readAgainAt = entries.size() < MANY_QUEUES ? end : READ_PACING.nextRunAt(start, end);
-            }
+        long number = queues.changeNumber();
+        if (number != changeNumber) {
+            entries = read();
+            changeNumber = number;
+            long end = System.nanoTime();
+            readAgainAt = entries.size() < MANY_QUEUES ? end : READ_PACING.nextRunAt(start, end);
         }
         return entries;
     }
 
-    /** Suspends the pacing, so that the next call of {@link #all} sees every change. */
+    /**
+     * Like {@link #all}, for lists that are polled. With thousands of queues it can lag, so that reloads take at most
+     * 5 % of the time.
+     */
+    public synchronized List<Entry> paced() {
+        return System.nanoTime() - readAgainAt >= 0 ? all() : entries;
+    }
+
+    /** Suspends the pacing, so that the next call of {@link #paced} sees every change. */
     public synchronized void refresh() {
         readAgainAt = System.nanoTime();
     }
@@ -116,24 +120,22 @@ public final class QueueCatalog {
         return Optional.ofNullable(reference.key()).flatMap(queues::find).orElseGet(() -> findByName(reference));
     }
 
-    /**
-     * Like {@link #find}, but requires the account, because the only queue with that name may belong to someone else.
-     * Sees at once what another server has changed.
-     */
+    /** Like {@link #find}, but sees at once what another server has changed. */
+    public Queue findCurrent(QueueReference reference) {
+        return queues.findCurrent(find(reference).key()).orElseGet(() -> find(reference));
+    }
+
+    /** Like {@link #findCurrent}, but requires the account, because the only queue with that name may be another's. */
     public Queue findToChange(QueueReference reference) {
         if (reference.account() == null) {
             throw new InvalidRequestException("Also specify the queue's account, such as account="
                     + find(reference).account());
         }
-        return queues.findCurrent(find(reference).key()).orElseGet(() -> find(reference));
+        return findCurrent(reference);
     }
 
     private Queue findByName(QueueReference reference) {
         List<Entry> matching = matching(reference);
-        if (matching.isEmpty()) {
-            refresh(); // it may be new
-            matching = matching(reference);
-        }
         if (matching.size() > 1) {
             throw new InvalidRequestException("More than one queue is named " + reference.queue() + ". Choose one: "
                     + matching.stream()
@@ -174,9 +176,9 @@ public final class QueueCatalog {
                 .toList();
     }
 
-    /** Returns the entry of a queue, with the current list of the queues whose dead letters it gets. */
+    /** Returns the entry of a queue, with the {@link #paced} list of the queues whose dead letters it gets. */
     public Entry currentEntry(Queue queue) {
-        all();
+        paced();
         return entry(queue);
     }
 

@@ -98,7 +98,7 @@ class AllQueuesSearchService {
                 Integer.parseInt(Objects.requireNonNullElse(cursor.group("depth"), "0")),
                 Integer.parseInt(cursor.group("group")));
         SearchCursor position = MessageKeys.parseCursor(cursor.group("key"));
-        Queue named = only == null ? null : catalog.find(only);
+        Queue named = only == null ? null : catalog.findCurrent(only);
         String group = parameters.get("group");
         ConsumerGroup chosen = named == null || group == null ? null : catalog.consumerGroup(named, group);
         AccountFilter accounts = AccountFilter.of(account, apis);

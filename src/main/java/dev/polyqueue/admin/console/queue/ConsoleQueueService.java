@@ -112,7 +112,7 @@ class ConsoleQueueService {
         AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
         NavigableMap<Position, Entry> all = counts.sorted(
-                catalog.all().stream()
+                catalog.paced().stream()
                         .filter(entry -> entry.isNamedLike(search))
                         .filter(entry -> api == null
                                 || api.provider() == entry.queue().key().provider())

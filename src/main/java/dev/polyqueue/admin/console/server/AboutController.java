@@ -118,7 +118,7 @@ class AboutController {
     /** Lists the accounts that have queues. */
     @GetMapping("/accounts")
     Accounts listAccounts() {
-        Map<String, Long> queues = catalog.all().stream()
+        Map<String, Long> queues = catalog.paced().stream()
                 .collect(Collectors.groupingBy(entry -> entry.queue().account(), TreeMap::new, Collectors.counting()));
         return new Accounts(queues.entrySet().stream()
                 .limit(MAX_ACCOUNTS)
