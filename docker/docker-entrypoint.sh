@@ -58,7 +58,7 @@ export CURL_HOME=${CURL_HOME:-$home/init-scripts} WGETRC=${WGETRC:-$home/init-sc
 
 read -rd '' -a options <<<"${JAVA_OPTS:-}" || true
 settings=()
-commands='backup|restore|validate|plan|apply|queues|find|dead-letters|tasks|redrive|replay|pause|resume|export|import|delete'
+commands='backup|restore|validate|plan|apply|queues|find|dead-letters|tasks|redrive|replay|pause|resume|export|import|delete|erase'
 if (($# > 0)) && [[ ! $1 =~ ^(-.*|$commands)$ ]]; then
   # Ignoring a setting is unsafe: without its keys file, for example, the server would be open
   if [[ " $*" =~ [[:space:]](--|-D)?((polyqueue|server|spring|management)\.[^[:space:]=]+)= ]]; then

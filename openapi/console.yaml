@@ -2468,6 +2468,202 @@ paths:
           $ref: "#/components/responses/InvalidRequest"
         "404":
           $ref: "#/components/responses/NoSuchTask"
+  /_polyqueue/previews/erasures:
+    post:
+      tags:
+      - Messages
+      summary: Describes the erasure of what `searchAllQueues` finds
+      description: "It takes the matches and their replays from all queues, consumer groups and archives, even in flight, from pushes that are waiting, and from this server's history. Repeat `showErasurePreview` while its status is `counting`. Then pass its `id` to `startErasure` or `discardErasure`. It needs an operator, and lasts a day."
+      operationId: previewErasure
+      parameters:
+      - name: account
+        in: query
+        description: "An account, or `default` for the default accounts. Default: all accounts"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: "000000000000"
+      - name: queue
+        in: query
+        description: The only queue to erase from. It needs `account`
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: api
+        in: query
+        description: "That queue's API, if its name is ambiguous"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
+      - name: region
+        in: query
+        description: "That queue's region, if its name is ambiguous"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: The only consumer group or dead-letter group of that queue to erase from
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ErasureRequest"
+            examples:
+              customer:
+                value:
+                  filter:
+                    where: body.customer.email=jane@example.com
+              refusedWithoutCondition:
+                value:
+                  filter: {}
+        required: true
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchQueue"
+  /_polyqueue/previews/erasures/{erasure}:
+    get:
+      tags:
+      - Messages
+      summary: Shows the preview of one of your erasures
+      operationId: showErasurePreview
+      parameters:
+      - name: erasure
+        in: path
+        description: The `id` from `previewErasure`
+        required: true
+        schema:
+          type: string
+        example: id-of-an-erasure
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Preview"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchErasure"
+    delete:
+      tags:
+      - Messages
+      summary: "Deletes one of your erasures, unless it was started"
+      description: Succeeds if there is none.
+      operationId: discardErasure
+      parameters:
+      - name: erasure
+        in: path
+        description: The `id` from `previewErasure`
+        required: true
+        schema:
+          type: string
+        example: id-of-an-erasure
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/erasures/{erasure}/start:
+    post:
+      tags:
+      - Messages
+      summary: "Erases the previewed messages, even those that have been archived or replayed since, and then searches again"
+      description: "Send the same `filter` as for the preview, because the server does not store its values. Repeat `showErasure` while the status is `running`."
+      operationId: startErasure
+      parameters:
+      - name: erasure
+        in: path
+        description: The `id` from `previewErasure`
+        required: true
+        schema:
+          type: string
+        example: id-of-an-erasure
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ErasureRequest"
+            examples:
+              customer:
+                value:
+                  filter:
+                    where: body.customer.email=jane@example.com
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ErasureView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchErasure"
+        "409":
+          description: "The erasure is still counting, has failed, or was started already"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /_polyqueue/erasures/{erasure}:
+    get:
+      tags:
+      - Messages
+      summary: Shows the progress of one of your erasures
+      operationId: showErasure
+      parameters:
+      - name: erasure
+        in: path
+        description: The `id` from `previewErasure`
+        required: true
+        schema:
+          type: string
+        example: id-of-an-erasure
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ErasureView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchErasure"
+        "409":
+          description: The erasure has not been started
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/export:
     get:
       tags:
@@ -4168,6 +4364,7 @@ components:
           - release
           - redrive
           - replay
+          - erase
         messages:
           type: array
           description: "The keys of 1 to 10,000 messages"
@@ -4871,6 +5068,41 @@ components:
           description: "When it happens, on the account's clock"
       required:
       - kind
+      - text
+    ErasureRequest:
+      type: object
+      description: The messages to erase.
+      properties:
+        filter:
+          type: object
+          additionalProperties:
+            type: string
+          description: "The filters of `searchAllQueues`, by their names. At least one must be a condition other than a period or a state, and no value may be empty"
+      required:
+      - filter
+    ErasureView:
+      type: object
+      description: The progress of an erasure that was started.
+      properties:
+        id:
+          type: string
+        status:
+          type: string
+          description: "`running`, `completed` or `failed`. It is completed only if no match remains"
+        text:
+          type: string
+          description: Says how it is going or has ended
+        erased:
+          type: integer
+          format: int64
+          description: How many messages it has erased; absent until it has checked its work
+        remaining:
+          type: integer
+          format: int64
+          description: How many still matched then
+      required:
+      - id
+      - status
       - text
     EventView:
       type: object
@@ -5761,6 +5993,7 @@ components:
           - release
           - redrive
           - replay
+          - erase
         filter:
           type: object
           additionalProperties:
@@ -6797,6 +7030,7 @@ components:
           - release
           - redrive
           - replay
+          - erase
         perSecond:
           type: integer
           format: int32
@@ -6822,6 +7056,7 @@ components:
           - release
           - redrive
           - replay
+          - erase
         archived:
           type: boolean
           description: Whether the messages are in the archive
@@ -7101,6 +7336,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    NoSuchErasure:
+      description: "You have no such erasure, or it has expired"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     NoSuchTask:
       description: "There is no such queue, or it has no such task"
       content:
@@ -7197,6 +7438,11 @@ x-operation-order:
 - startTask
 - showTask
 - stopTask
+- previewErasure
+- showErasurePreview
+- startErasure
+- showErasure
+- discardErasure
 - exportMessages
 - importMessages
 - checkImport
@@ -7221,6 +7467,9 @@ x-operation-order:
 x-placeholders:
   id-of-a-plan:
   - operation: planQueueFiles
+    pointer: /id
+  id-of-an-erasure:
+  - operation: previewErasure
     pointer: /id
   id-of-a-preview:
   - operation: previewTask

@@ -25,6 +25,8 @@ info:
 x-placeholders:
   id-of-a-plan:
     - {operation: planQueueFiles, pointer: /id}
+  id-of-an-erasure:
+    - {operation: previewErasure, pointer: /id}
   id-of-a-preview:
     - {operation: previewTask, pointer: /id}
   id-of-a-selection:
@@ -327,6 +329,41 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchTask'}
+  previewErasure:
+    parameters: {account: {example: '000000000000'}}
+    examples:
+      customer: {value: {filter: {where: body.customer.email=jane@example.com}}}
+      refusedWithoutCondition: {value: {filter: {}}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showErasurePreview:
+    parameters: {erasure: {example: id-of-an-erasure}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchErasure'}
+  startErasure:
+    parameters: {erasure: {example: id-of-an-erasure}}
+    examples:
+      customer: {value: {filter: {where: body.customer.email=jane@example.com}}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchErasure'}
+      '409':
+        description: The erasure is still counting, has failed, or was started already
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+  showErasure:
+    parameters: {erasure: {example: id-of-an-erasure}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchErasure'}
+      '409':
+        description: The erasure has not been started
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+  discardErasure:
+    parameters: {erasure: {example: id-of-an-erasure}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
   exportMessages:
     parameters:
       queue: {example: peeked}
@@ -515,6 +552,9 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NoSuchQueue:
       description: There is no such queue or consumer group
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    NoSuchErasure:
+      description: You have no such erasure, or it has expired
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NoSuchTask:
       description: There is no such queue, or it has no such task

@@ -113,6 +113,19 @@ record ConsoleOperations(Caller c) {
                     get("showTask", task);
                     time("stopTask", "DELETE", task, "");
                 }),
+                () -> {
+                    String customer = c.newName();
+                    String filter = "{'filter':{'search':'" + customer + "'}}";
+                    String previews = "/previews/erasures";
+                    c.call(request("POST", ORDERS + "/messages", "{'body':'" + customer + "'}"));
+                    String id = time("previewErasure", "POST", previews, filter).value("id");
+                    awaitSelection(previews + "/" + id);
+                    get("showErasurePreview", previews + "/" + id);
+                    time("startErasure", "POST", "/erasures/" + id + "/start", filter);
+                    awaitSelection("/erasures/" + id);
+                    get("showErasure", "/erasures/" + id);
+                    time("discardErasure, if started", "DELETE", previews + "/" + id, "");
+                },
                 () -> get("listMessageGroups, a page", "/queues/orders.fifo/message-groups?limit=10"),
                 () -> get("showMessageGroupBatch", "/queues/orders.fifo/message-groups/batch?messageGroup=1"),
                 () -> c.timePerThing("countDeadLetters, per message", request("GET", "/queues/dead/dead-letters", "")));
@@ -141,7 +154,7 @@ record ConsoleOperations(Caller c) {
     /** After ten seconds, the next request fails instead. */
     private void awaitSelection(String task) {
         Request show = request("GET", task, "");
-        for (int i = 0; i < 2000 && c.call(show).value("status").matches("selecting|counting"); i++) {
+        for (int i = 0; i < 2000 && c.call(show).value("status").matches("selecting|counting|running"); i++) {
             c.client().runFor(Duration.ofMillis(5));
         }
     }

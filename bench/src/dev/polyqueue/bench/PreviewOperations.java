@@ -5,7 +5,10 @@ import static dev.polyqueue.bench.ConsoleOperations.request;
 import java.time.Duration;
 import java.util.List;
 
-/** Previews of an action on a whole queue, and a task's plain count of the same messages to compare them with. */
+/**
+ * Previews of an action on a whole queue, a task's plain count of the same messages to compare them with, and the
+ * erasure of one message beside them.
+ */
 record PreviewOperations(Caller c) {
 
     private static final int SMALL = 1_000;
@@ -25,7 +28,8 @@ record PreviewOperations(Caller c) {
                 () -> preview("previewPause", "pause", "{'duration':'1h'}"),
                 () -> preview("previewSettings", "settings", "{'MessageRetentionPeriod':60}"),
                 () -> preview("previewPurge", "purge", ""),
-                () -> preview("previewDeletion", "deletion", ""));
+                () -> preview("previewDeletion", "deletion", ""),
+                this::erase);
     }
 
     /** @param field has the number of messages in the end */
@@ -33,14 +37,32 @@ record PreviewOperations(Caller c) {
         String task = c.waitPerThing(operation + " until counted, per message", () -> {
             String created = ORDERS + path + "/"
                     + c.call(request("POST", ORDERS + path, body)).value("id");
-            Response shown;
-            while ((shown = c.call(request("GET", created, ""))).value("status").matches("selecting|counting")) {
-                c.client().runFor(Duration.ofMillis(1 + c.size() / 10_000)); // polling must not slow the count
-            }
-            shown.require("\"" + field + "\":" + c.size());
+            await(created).require("\"" + field + "\":" + c.size());
             return created;
         });
         c.call(request("DELETE", task, ""));
+    }
+
+    private void erase() {
+        String filter = "{'filter':{'where':'body.customer=jane'}}";
+        c.call(request("POST", ORDERS + "/messages", "{'body':'{`customer`:`jane`}'}"));
+        String erasure = c.waitPerThing("previewErasure until counted, per message", () -> {
+            String id = c.call(request("POST", "/previews/erasures", filter)).value("id");
+            await("/previews/erasures/" + id).require("Erase 1 message?");
+            return "/erasures/" + id;
+        });
+        c.waitPerThing("startErasure until checked, per message", () -> {
+            c.call(request("POST", erasure + "/start", filter));
+            return await(erasure).require("Erased 1 message. No match remains.");
+        });
+    }
+
+    private Response await(String path) {
+        Response shown;
+        while ((shown = c.call(request("GET", path, ""))).value("status").matches("selecting|counting|running")) {
+            c.client().runFor(Duration.ofMillis(1 + c.size() / 10_000)); // polling must not slow the count
+        }
+        return shown;
     }
 
     private void preview(String operation, String action, String body) {

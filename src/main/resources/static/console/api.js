@@ -38,7 +38,7 @@ export const connect = async () => Object.assign(server, await get('/console'));
 
 /** A preview and an import's check are posted, because they have a body. */
 const onlyReads = (method, address) =>
-  method === 'GET' || /\/(queues|topics)\/[^/?]+\/(previews\/|import\/check)/.test(address);
+  method === 'GET' || /\/(queues|topics)\/[^/?]+\/(previews\/|import\/check)|\/previews\/erasures/.test(address);
 
 /** Rejects unless the answer is ours: no content, an export, JSON, or an error with our fields. */
 async function fetchOurs(address, options) {

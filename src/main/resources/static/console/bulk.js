@@ -11,6 +11,7 @@ const { div, input, label, progress, span } = tags;
 
 const ACTIONS = {
   delete: { name: 'Delete', done: 'Deleted', doing: 'Deleting', isDangerous: true },
+  erase: { name: 'Erase', done: 'Erased', doing: 'Erasing' },
   release: { name: 'Release', done: 'Released', doing: 'Releasing' },
   redrive: { name: 'Redrive', done: 'Returned', doing: 'Returning' },
   replay: { name: 'Replay', done: 'Replayed', doing: 'Replaying' },

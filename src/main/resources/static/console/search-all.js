@@ -4,10 +4,11 @@ import { OUTCOMES, replayTag } from './archive.js';
 import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js';
 import { mark, tags, when } from './elements.js';
 import { addressInTail, eventName, keyOf, sourceName } from './entries.js';
+import { erase, ErasureNotice } from './erase.js';
 import { count, duration } from './format.js';
 import { PagedQuery } from './query.js';
 import { address } from './route.js';
-import { conditionFields, selection } from './search.js';
+import { conditionFields, described, selection } from './search.js';
 import { stateNames } from './states.js';
 import { excerpt } from './text.js';
 
@@ -111,10 +112,13 @@ async function departed(parameters, before, limit) {
 /**
  * Searches the messages that are in any queue, and those that have left one.
  *
- * @extends {Component<{ filters: Filters }, { bodies?: Record<string, string[]> }>}
+ * @extends {Component<
+ *   { filters: Filters },
+ *   { bodies?: Record<string, string[]>, erasure?: string, erasures?: number }
+ * >}
  */
 export class SearchScreen extends Component {
-  state = { bodies: {} };
+  state = { bodies: {}, erasure: undefined, erasures: 0 };
 
   componentDidMount() {
     document.title = 'Search · Polyqueue';
@@ -123,10 +127,17 @@ export class SearchScreen extends Component {
 
   render() {
     const { filters } = this.props;
+    const { by, name, op, value } = filters;
+    const { erasure, erasures } = this.state;
+    const isSearch = Object.keys(selection(filters)).length > 0;
+    const askToErase = () =>
+      erase(filters.account, selection(filters), described({ by, name, op, value }), (id) =>
+        this.setState({ erasure: id }),
+      );
     const parameters = { ...selection(filters), account: filters.account, field: columnsOf(filters).join() };
     const results = (title, timeTitle, step) =>
       h(Results, {
-        key: title + JSON.stringify(parameters),
+        key: JSON.stringify([title, parameters, erasures]),
         title,
         timeTitle,
         filters,
@@ -134,13 +145,26 @@ export class SearchScreen extends Component {
         found: (texts) => this.setState(({ bodies }) => ({ bodies: { ...bodies, [title]: texts } })),
       });
     return [
-      div({ class: 'heading' }, h1('Search')),
+      div(
+        { class: 'heading' },
+        h1('Search'),
+        isSearch &&
+          !server.readOnly &&
+          button({ type: 'button', class: 'danger', onClick: askToErase }, 'Erase all matches'),
+      ),
+      erasure &&
+        h(ErasureNotice, {
+          key: erasure,
+          id: erasure,
+          ended: () => this.setState({ erasures: erasures + 1 }),
+          dismiss: () => this.setState({ erasure: undefined }),
+        }),
       form(
         { class: 'filters everywhere', role: 'search', onSubmit: (event) => event.preventDefault() },
         conditionFields(filters, 'Search all queues'),
         h(ColumnChooser, { filters, bodies: Object.values(this.state.bodies).flat() }),
       ),
-      Object.keys(selection(filters)).length === 0
+      !isSearch
         ? div(
             { class: 'empty' },
             h2('Where is my message?'),

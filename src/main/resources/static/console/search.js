@@ -121,7 +121,7 @@ const ends = (sent = '') => [...sent.split('~'), ''].slice(0, 2);
  * Describes the search in words that follow "messages".
  *
  * @param {Filters} filters
- * @param {string} api
+ * @param {string} [api] needed for a state or a message group
  */
 export function described(
   {

@@ -477,6 +477,7 @@ class ArchitectureTest {
                     "admin.testtools.account.AccountProvisioner",
                     "platform.openapi.Supplement",
                     "provisioning.FileRecord",
+                    "admin.console.erase.ErasureDetails",
                     "admin.console.preview.Preview",
                     "command.ServerClient",
                     // Streams with other syntax rules

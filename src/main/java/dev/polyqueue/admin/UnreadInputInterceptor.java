@@ -102,8 +102,8 @@ class UnreadInputInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                 .flatMap(UnreadInputInterceptor::namesOf)
                 .filter(name -> !inPath.containsKey(name))
                 .forEach(known::add);
-        // They cannot narrow what a task's ID means, and a read changes nothing
-        if (inPath.containsKey("task") || !AdminRoutes.CHANGES.matches(request)) {
+        // They cannot narrow what a task's or erasure's ID means, and a read changes nothing
+        if (inPath.containsKey("task") || inPath.containsKey("erasure") || !AdminRoutes.CHANGES.matches(request)) {
             known.addAll(PLACE);
         }
         return known;

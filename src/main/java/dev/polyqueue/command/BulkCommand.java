@@ -58,10 +58,7 @@ abstract class BulkCommand extends ServerCommand {
         try {
             task.await(task.show());
             JsonNode preview = console.get(path).body();
-            if (!preview.path("status").asString().equals("ready")) {
-                throw new CommandException(
-                        "Nothing was changed. " + preview.at("/warnings/0/text").asString());
-            }
+            checkReady(preview);
             long messages = preview.path("messages").asLong();
             server.say("Found " + Words.count(messages, "message") + " to " + action + " in " + target + filter.period()
                     + ".");
@@ -80,7 +77,14 @@ abstract class BulkCommand extends ServerCommand {
         return JsonNodeFactory.instance.objectNode().put("action", action).put("perSecond", rate);
     }
 
-    private static void discard(ConsoleApi console, String preview) {
+    static void checkReady(JsonNode preview) {
+        if (!preview.path("status").asString().equals("ready")) {
+            throw new CommandException(
+                    "Nothing was changed. " + preview.at("/warnings/0/text").asString());
+        }
+    }
+
+    static void discard(ConsoleApi console, String preview) {
         try {
             console.change("DELETE", preview, null);
         } catch (CommandException _) {

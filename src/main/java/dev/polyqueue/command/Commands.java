@@ -27,6 +27,7 @@ public final class Commands {
             "find",
             "dead-letters",
             "tasks",
+            "erase",
             "redrive",
             "replay",
             "delete",
@@ -103,6 +104,7 @@ public final class Commands {
             case "queues" -> new QueuesCommand(terminal);
             case "find" -> new FindCommand(terminal);
             case "dead-letters" -> new DeadLettersCommand(terminal);
+            case "erase" -> new EraseCommand(terminal);
             case "tasks" -> new TasksCommand(terminal);
             case "redrive" -> new BulkCommand.Redrive(terminal);
             case "replay" -> new BulkCommand.Replay(terminal);

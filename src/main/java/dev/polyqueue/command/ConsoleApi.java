@@ -133,8 +133,12 @@ final class ConsoleApi {
 
     /** Asks the server what an action would do. */
     JsonNode preview(Target target, String action, JsonNode body) {
+        return preview(target.path("/previews/" + action, Map.of()), body);
+    }
+
+    JsonNode preview(String path, JsonNode body) {
         try {
-            return change("POST", target.path("/previews/" + action, Map.of()), body);
+            return change("POST", path, body);
         } catch (OutcomeUnknownException lost) {
             throw new CommandException(lost.reason() + "\nNothing was changed.", lost);
         }

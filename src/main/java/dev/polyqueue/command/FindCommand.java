@@ -45,9 +45,7 @@ final class FindCommand extends ServerCommand {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw new UsageException("--limit must be from 1 to " + MAX_LIMIT + ". For more messages, use export");
         }
-        if (name == null && (queue.group != null || queue.api != null || queue.region != null)) {
-            throw new UsageException("--group, --api and --region need a queue's name");
-        }
+        queue.checkNamed(name);
         Target target = name == null ? null : queue.find(console, name);
         Filter filter = filters.resolve(
                 () -> target == null ? console.get("/clocks").date() : target.now(), Map.of("limit", PAGE));

@@ -43,6 +43,13 @@ final class QueueOptions {
         return query;
     }
 
+    /** @param name null for a command on all queues */
+    void checkNamed(@Nullable String name) {
+        if (name == null && (group != null || api != null || region != null)) {
+            throw new UsageException("--group, --api and --region need a queue's name");
+        }
+    }
+
     /** @throws CommandException unless the name means exactly one queue */
     Target find(ConsoleApi console, String name) {
         return only(candidates(console, name), "More than one queue is named " + name);

@@ -55,6 +55,7 @@ record TaskState(JsonNode json) {
         String verb = switch (action()) {
             case "redrive" -> "Redrove";
             case "replay" -> "Replayed";
+            case "erase" -> "Erased";
             case "release" -> "Released";
             default -> "Deleted";
         };

@@ -152,7 +152,7 @@ class EntryPointIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"backup", "restore", "validate", "plan", "apply", "dead-letters"})
+    @CsvSource({"backup", "restore", "validate", "plan", "apply", "dead-letters", "erase"})
     void polyqueuesOwnCommandsArePassedOn(String command) throws Exception {
         executable("bin/java", "#!/bin/sh\necho \"$@\"");
         ProcessBuilder builder = TestEnvironment.process(

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.bulk;
 import dev.polyqueue.engine.message.archive.ArchiveKey;
 import dev.polyqueue.engine.message.archive.ArchiveOriginRepository;
 import dev.polyqueue.engine.message.archive.ArchiveRepository;
+import dev.polyqueue.engine.message.archive.ReplayRecordRepository;
 import dev.polyqueue.engine.message.search.MessagePosition.Archived;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,16 +23,29 @@ class ArchiveEraser {
     private final ReplayPolicy policy;
     private final ArchiveOriginRepository origins;
     private final ArchiveRepository archives;
+    private final ReplayRecordRepository records;
 
     ArchiveEraser(
             ReplayRepository replays,
             ReplayPolicy policy,
             ArchiveOriginRepository origins,
-            ArchiveRepository archives) {
+            ArchiveRepository archives,
+            ReplayRecordRepository records) {
         this.replays = replays;
         this.policy = policy;
         this.origins = origins;
         this.archives = archives;
+        this.records = records;
+    }
+
+    /** Deletes only these rows, and the records of their replays. Returns the IDs of those that were there. */
+    Set<Long> eraseExactly(BulkOperation operation, List<Archived> messages) {
+        replays.takeTurn(operation);
+        records.forget(operation.queue(), operation.consumerGroup(), Archived.origins(messages));
+        return archives.delete(
+                operation.queue(),
+                operation.consumerGroup(),
+                messages.stream().map(Archived::key).toList());
     }
 
     /** Returns the IDs of those of the messages whose origins had a row. */

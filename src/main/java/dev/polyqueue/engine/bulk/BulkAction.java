@@ -12,13 +12,21 @@ public enum BulkAction {
     /** Delete messages from the archive. */
     DELETE_ARCHIVED,
     /** Send archived messages to their consumer group again, as new messages. */
-    REPLAY;
+    REPLAY,
+    /** Delete messages without archiving them, whoever has received them. */
+    ERASE,
+    /** Delete exactly these rows from the archive. An erasure selects their replays itself. */
+    ERASE_ARCHIVED;
+
+    public boolean erases() {
+        return this == ERASE || this == ERASE_ARCHIVED;
+    }
 
     public boolean deletes() {
         return this == DELETE || this == DELETE_ARCHIVED;
     }
 
     public boolean isOnArchive() {
-        return this == DELETE_ARCHIVED || this == REPLAY;
+        return this == DELETE_ARCHIVED || this == REPLAY || this == ERASE_ARCHIVED;
     }
 }

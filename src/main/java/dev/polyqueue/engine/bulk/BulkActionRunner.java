@@ -94,8 +94,9 @@ class BulkActionRunner {
         DestinationResolver destinations = context.destinations(queue, operation.onlyDestination());
         BulkStep step = switch (operation.action()) {
             case SELECT -> throw new IllegalArgumentException("A selection has no action");
-            case DELETE -> delete(operation, Queued.all(messages), now);
+            case DELETE, ERASE -> delete(operation, Queued.all(messages), now);
             case DELETE_ARCHIVED -> step(messages, messages, eraser.erase(operation, Archived.all(messages)));
+            case ERASE_ARCHIVED -> step(messages, messages, eraser.eraseExactly(operation, Archived.all(messages)));
             case REPLAY -> replayer.replay(operation, Archived.all(messages), memory);
             case RELEASE -> release(operation, Queued.all(messages), now);
             case REDRIVE -> {
@@ -117,14 +118,21 @@ class BulkActionRunner {
     }
 
     private BulkStep delete(BulkOperation operation, List<Queued> messages, long now) {
-        Archiving archiving =
-                policy.archiving(ArchiveOutcome.REMOVED, operation.queue(), operation.consumerGroup(), now);
+        Archiving archiving = operation.action().erases()
+                ? Archiving.NONE
+                : policy.archiving(ArchiveOutcome.REMOVED, operation.queue(), operation.consumerGroup(), now);
         List<Queued> some = messages.subList(0, archiving.maxMessages(messages.size()));
         List<Queued> locked = inOrder(some, locker.lock(operation, some, now));
         List<QueuedReplay> replayed = replayPolicy.replaysAmong(operation, locked);
         Set<Long> deleted =
                 selected.delete(operation.queue(), operation.consumerGroup().id(), locked, archiving, now);
         replayPolicy.recordRemoval(operation, replayed);
+        if (operation.action().erases() && !replayed.isEmpty()) {
+            replays.forget(
+                    operation.queue(),
+                    operation.consumerGroup(),
+                    replayed.stream().map(replay -> replay.origin().id()).toList());
+        }
         return step(some, locked, deleted);
     }
 
@@ -229,7 +237,7 @@ class BulkActionRunner {
         List<Settled> results =
                 done.stream().map(message -> Settled.done(message.id())).toList();
         switch (operation.action()) {
-            case DELETE -> observer.deleted(queue, receipts, results);
+            case DELETE, ERASE -> observer.deleted(queue, receipts, results);
             case RELEASE ->
                 observer.visibilityChanged(
                         queue,
@@ -238,7 +246,7 @@ class BulkActionRunner {
                                 .toList(),
                         results);
             case REDRIVE -> observer.moved(queue, step.moved());
-            case SELECT, DELETE_ARCHIVED, REPLAY -> {} // a replay reports its own sends
+            case SELECT, DELETE_ARCHIVED, ERASE_ARCHIVED, REPLAY -> {} // a replay reports its own sends
         }
     }
 }

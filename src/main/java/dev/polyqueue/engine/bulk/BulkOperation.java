@@ -19,7 +19,12 @@ record BulkOperation(
     static Optional<BulkOperation> of(BulkTask task, QueueCache queues) {
         return queues.find(task.queue())
                 .flatMap(queue -> queue.consumerGroup(task.group())
-                        .map(group -> new BulkOperation(queue, group, task.action(), task.createdAt(), false)));
+                        .map(group -> new BulkOperation(
+                                queue,
+                                group,
+                                task.action(),
+                                task.createdAt(),
+                                task.action().erases())));
     }
 
     /** The name of the queue that a redrive moves all messages to; null if each returns to its own source. */

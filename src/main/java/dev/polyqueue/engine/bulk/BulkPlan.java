@@ -157,7 +157,7 @@ public final class BulkPlan {
         Queue queue = operation.queue();
         ConsumerGroup group = operation.consumerGroup();
         return switch (operation.action()) {
-            case SELECT, RELEASE, DELETE_ARCHIVED -> List.of();
+            case SELECT, RELEASE, DELETE_ARCHIVED, ERASE, ERASE_ARCHIVED -> List.of();
             case DELETE ->
                 archivedFor.isZero() ? List.of() : List.of(new Destination(queue, group, archivedFor, taken));
             case REPLAY -> List.of(new Destination(queue, group, null, taken));

@@ -109,7 +109,7 @@ public class BulkPlanner {
         DestinationResolver destinations =
                 new DestinationResolver(queues, operation.queue(), operation.onlyDestination());
         SkipRule rule = switch (operation.action()) {
-            case SELECT -> (_, _) -> Map.of();
+            case SELECT, ERASE, ERASE_ARCHIVED -> (_, _) -> Map.of();
             case DELETE_ARCHIVED -> (messages, _) -> withQueuedReplays(operation, messages);
             case DELETE ->
                 (messages, now) -> SkipRule.byId(

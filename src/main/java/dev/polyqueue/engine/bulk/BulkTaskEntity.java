@@ -41,6 +41,9 @@ class BulkTaskEntity implements Task {
     @Enumerated(EnumType.STRING)
     private BulkAction action;
 
+    /** An erasure's task is stored as a delete with this mark, so that all servers of a rolling upgrade can read it. */
+    private boolean erases;
+
     private Integer perSecond;
 
     @Enumerated(EnumType.STRING)
@@ -81,7 +84,12 @@ class BulkTaskEntity implements Task {
         this.queueId = operation.queue().id();
         this.queueKey = operation.queue().key();
         this.consumerGroup = operation.consumerGroup().name();
-        this.action = operation.action();
+        this.erases = operation.action().erases();
+        this.action = switch (operation.action()) {
+            case ERASE -> BulkAction.DELETE;
+            case ERASE_ARCHIVED -> BulkAction.DELETE_ARCHIVED;
+            default -> operation.action();
+        };
         this.perSecond = perSecond;
         this.status = Status.SELECTING;
         this.createdAt = now;
@@ -158,8 +166,15 @@ class BulkTaskEntity implements Task {
         return switch (status) {
             case SELECTING, SELECTED, RUNNING -> Optional.empty();
             case CANCELLED, COMPLETED, FAILED ->
-                Optional.of(new TaskEndedEvent(id, origin, action.name(), status.name(), done, selected));
+                Optional.of(new TaskEndedEvent(id, origin, action().name(), status.name(), done, selected));
         };
+    }
+
+    private BulkAction action() {
+        if (!erases) {
+            return action;
+        }
+        return action.isOnArchive() ? BulkAction.ERASE_ARCHIVED : BulkAction.ERASE;
     }
 
     BulkTask toBulkTask() {
@@ -167,7 +182,7 @@ class BulkTaskEntity implements Task {
                 id,
                 queueKey,
                 consumerGroup,
-                action,
+                action(),
                 perSecond,
                 status,
                 createdAt.toEpochMilli(),

@@ -150,7 +150,9 @@ public class BulkTaskService {
             space.require(action, true, origin.toString().length());
         }
         String owner = origin.previewer();
-        List<String> oldest = owner == null ? List.of() : oldest(repository.findPreviewIds(queue.id(), owner));
+        // An erasure needs a task for each of any number of consumer groups
+        List<String> oldest =
+                owner == null || action.erases() ? List.of() : oldest(repository.findPreviewIds(queue.id(), owner));
         if (owner != null && !oldest.isEmpty()) {
             repository.deletePreviews(oldest, owner);
         }

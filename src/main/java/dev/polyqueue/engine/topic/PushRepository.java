@@ -43,6 +43,7 @@ import org.springframework.stereotype.Repository;
 class PushRepository {
 
     private static final int MAX_PER_STEP = 1_000;
+    private static final int MAX_PAGE_BYTES = 256 << 10;
 
     private static final String INSERT_PUBLICATIONS = """
             INSERT INTO publication (topic_id, id, published_at, expires_at, tag, origin, attributes, body, confirmation)
@@ -214,6 +215,20 @@ class PushRepository {
             RETURNING topic_id, publication_id, subscription_id, due_at
             """);
 
+    /** Reads a topic's next publications, until their bodies have {@code :maxBytes}. */
+    private static final String PAGE = """
+            SELECT id, published_at, expires_at, body, attributes, tag, origin, confirmation FROM (
+              SELECT *, sum(octet_length(body)) OVER (ORDER BY id) - octet_length(body) AS bytes_before
+              FROM (SELECT * FROM publication WHERE topic_id = :topicId AND id > :after ORDER BY id LIMIT :limit) AS next
+            ) AS sized
+            WHERE bytes_before < :maxBytes ORDER BY id
+            """;
+
+    private static final String ERASE = """
+            DELETE FROM push WHERE topic_id = :topicId AND publication_id = ANY (:publicationId::int8[])
+            RETURNING topic_id, publication_id, subscription_id, due_at
+            """;
+
     private record PublicationKey(long topicId, long publicationId) {}
 
     private final JdbcClient jdbc;
@@ -371,6 +386,25 @@ class PushRepository {
                 .query((row, _) -> leaseOf(row))
                 .list();
         return deleteFinishedPublications(discarded).size();
+    }
+
+    /** A topic's next messages that wait for a push; empty at the end. */
+    List<Publication> publicationsAfter(long topicId, long afterId) {
+        return jdbc.sql(PAGE)
+                .param("topicId", topicId)
+                .param("after", afterId)
+                .param("limit", MAX_PER_STEP)
+                .param("maxBytes", MAX_PAGE_BYTES)
+                .query((row, _) -> publication(row))
+                .list();
+    }
+
+    /** Deletes messages with all their pushes. An attempt that is under way loses its lease. */
+    void erase(long topicId, List<Long> publicationIds) {
+        deleteFinishedPublications(leases(jdbc.sql(ERASE)
+                        .param("topicId", topicId)
+                        .param("publicationId", longs(publicationIds, Long::longValue)))
+                .toList());
     }
 
     List<WaitingPushes> waiting(long topicId, List<Long> subscriptionIds) {

@@ -30,8 +30,8 @@ public final class Usage {
             Commands, each with its own --help:
               validate <file>...  Check queue files, templates and keys, without a database
               plan, apply <file>  Show or make a file's changes on a running server
-              queues, find, dead-letters, tasks                       Look into that server
-              redrive, replay, pause, resume, export, import, delete  Act on its queues
+              queues, find, dead-letters, tasks, export              Look into that server
+              redrive, replay, pause, resume, import, delete, erase  Act on its queues
               backup, restore     Save all queues and messages, or load them from a backup
               lease               Reserve a test server and print its URL until stdin closes
               status, stop, prepare  List or delete the kept test servers, or fill a cache

@@ -130,6 +130,11 @@ class EveryChangeBrowserIT {
                     pages.press("Cancel"); // gives the selection up
                     pages.press("Delete");
                 }),
+                walk("erase all matches", "Erase", () -> {
+                    client.send(client.createQueue("orders"), "secret");
+                    open("search?value=secret&account=" + client.account);
+                    pages.press("Erase all matches");
+                }),
                 walk("select all matches", "Select all", () -> {
                     client.createQueue("orders");
                     client.sendMany("orders", 60);

@@ -98,6 +98,20 @@ class ViewerWorkIT {
                 .contains("\"user\":\"" + OPERATOR + "\"", "\"conditions\":\"all\"");
     }
 
+    private int previewErasure(String user) {
+        return Http.send(Http.request(server.url() + "/_polyqueue/previews/erasures?account=" + client.account)
+                        .header("Authorization", TestUsers.basic(user))
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString("{\"filter\": {\"search\": \"jane\"}}")))
+                .statusCode();
+    }
+
+    @Test
+    void anErasureNeedsAnOperator() {
+        assertThat(previewErasure(VIEWER)).isEqualTo(403);
+        assertThat(previewErasure(OPERATOR)).isEqualTo(201);
+    }
+
     @Test
     void aViewersExportThrottlesOnlyViewers() throws IOException {
         String large = client.createQueue("large");

@@ -34,7 +34,8 @@ class MigrationChecksumsTest {
             Map.entry("V13__replay_record.sql", "c97a8808"),
             Map.entry("V14__definition_updates.sql", "508357ed"),
             Map.entry("V15__replay_origin.sql", "a8a64ab4"),
-            Map.entry("V16__preview.sql", "b2523531"));
+            Map.entry("V16__preview.sql", "b2523531"),
+            Map.entry("V17__erasure.sql", "365b2192"));
 
     @Test
     void migrationsAreListedAndNeverChange() throws IOException {

@@ -29,14 +29,8 @@ final class AdminStory extends Story {
                 create("{\"QueueName\":\"ordered.fifo\",\"Attributes\":{\"FifoQueue\":\"true\"}}");
             case "removeQueue", "emptyQueue" -> send("CreateQueue", "unused");
             case "startRedrive" -> createWithDeadLetterQueue("failing", "failed");
-            case "startTask" -> {
-                Operation show = find(ApiDocument.CONSOLE, "showTask");
-                await().until(() -> caller.send(show, show.examples().get(0), this::fill)
-                        .json()
-                        .at("/status")
-                        .stringValue()
-                        .equals("selected"));
-            }
+            case "startTask" -> awaitStatus("showTask", "selected");
+            case "startErasure" -> awaitStatus("showErasurePreview", "ready");
             case "addConsumerGroup" ->
                 caller.send(
                         find(ApiDocument.OCI_QUEUE, "CreateQueue"),
@@ -111,5 +105,14 @@ final class AdminStory extends Story {
 
     private static Operation find(ApiDocument document, String id) {
         return Document.of(document).operation(id);
+    }
+
+    private void awaitStatus(String operation, String status) {
+        Operation show = find(ApiDocument.CONSOLE, operation);
+        await().until(() -> caller.send(show, show.examples().get(0), this::fill)
+                .json()
+                .at("/status")
+                .stringValue()
+                .equals(status));
     }
 }

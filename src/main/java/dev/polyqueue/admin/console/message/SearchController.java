@@ -48,6 +48,6 @@ class SearchController {
             @RequestParam(defaultValue = "0") String after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
         QueueReference only = queue == null ? null : new QueueReference(queue, api, account, parameters.get("region"));
-        return () -> search.search(parameters, account, only, after, limit);
+        return () -> search.search(parameters, only, after, limit);
     }
 }

@@ -8,6 +8,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A search's parameters, with its typed conditions parsed.
@@ -17,6 +20,25 @@ import java.util.Map;
 record SearchParameters(Map<String, String> plain, List<Comparison> comparisons, CauseFilter causes) {
 
     private static final String CAUSE = "cause";
+
+    /** These say where and when to search, or how to show the results. */
+    private static final Set<String> NO_CONDITIONS = Set.of(
+            "api",
+            "account",
+            "region",
+            "group",
+            "except",
+            "state",
+            "outcome",
+            "order",
+            "field",
+            "sentAfter",
+            "sentBefore",
+            "finishedAfter",
+            "finishedBefore");
+
+    private static final Pattern ON_CONTENT =
+            Pattern.compile("api|account|region|group|search|bodyContains|(body|attribute)\\..*", Pattern.DOTALL);
 
     /** Each comparison parses every body again. */
     private static final int MAX_CONDITIONS = 30;
@@ -55,6 +77,22 @@ record SearchParameters(Map<String, String> plain, List<Comparison> comparisons,
             }
         });
         return new SearchParameters(plain, comparisons, CauseFilter.of(causes));
+    }
+
+    boolean hasConditionsWithValues() {
+        List<String> values = Stream.concat(
+                        plain.entrySet().stream()
+                                .filter(each -> !NO_CONDITIONS.contains(each.getKey()))
+                                .map(Map.Entry::getValue),
+                        comparisons.stream().map(each -> each.condition().value()))
+                .toList();
+        return (!values.isEmpty() || !causes.isEmpty()) && values.stream().noneMatch(String::isBlank);
+    }
+
+    boolean isOnContentOnly() {
+        return causes.isEmpty()
+                && plain.keySet().stream().allMatch(ON_CONTENT.asMatchPredicate())
+                && comparisons.stream().allMatch(each -> each.condition().isOnContent());
     }
 
     private static List<Condition> typed(Map<String, String> parameters) {

@@ -64,6 +64,7 @@ public final class BulkPreviewer {
     public static List<String> reasons(BulkAction action, BulkResult result) {
         String changed = switch (action) {
             case SELECT, DELETE, RELEASE, REDRIVE -> "in flight, or received or gone since the selection";
+            case ERASE, ERASE_ARCHIVED -> "moved or gone since the selection";
             case DELETE_ARCHIVED -> "no longer in the archive, or its replay is still in a queue";
             case REPLAY ->
                 "replayed already, deleted by an operator, behind a later FIFO replay, or no longer in the archive";
@@ -78,7 +79,8 @@ public final class BulkPreviewer {
 
     private String question(BulkEffect effect) {
         String template = switch (effect.action()) {
-            case SELECT -> throw new IllegalArgumentException("A selection has no action");
+            case SELECT, ERASE, ERASE_ARCHIVED ->
+                throw new IllegalArgumentException(effect.action() + " has no such preview");
             case DELETE, DELETE_ARCHIVED -> "Delete #?";
             case RELEASE -> "Release #?";
             case REPLAY -> "Replay #?";
@@ -131,7 +133,7 @@ public final class BulkPreviewer {
 
     private static @Nullable String meaning(BulkEffect effect) {
         return switch (effect.action()) {
-            case SELECT, REDRIVE -> null;
+            case SELECT, REDRIVE, ERASE, ERASE_ARCHIVED -> null;
             case DELETE -> effect.destinations().isEmpty() ? "This cannot be undone." : null;
             case DELETE_ARCHIVED -> "A message and its archived replays are deleted together. This cannot be undone.";
             case REPLAY -> "The archive keeps {it|them}.";

@@ -13,14 +13,20 @@ enum MessageAction {
     @JsonProperty("redrive")
     REDRIVE,
     @JsonProperty("replay")
-    REPLAY;
+    REPLAY,
+    /** Only in a task that an erasure has started. */
+    @JsonProperty("erase")
+    ERASE;
 
     static MessageAction of(BulkAction action) {
-        return action == BulkAction.DELETE_ARCHIVED ? DELETE : valueOf(action.name());
+        return action.erases() ? ERASE : action == BulkAction.DELETE_ARCHIVED ? DELETE : valueOf(action.name());
     }
 
     /** @throws InvalidRequestException if it does not apply to such messages */
     BulkAction toBulkAction(boolean archived) {
+        if (this == ERASE) {
+            throw new InvalidRequestException("To erase messages, use previewErasure");
+        }
         BulkAction action = archived && this == DELETE ? BulkAction.DELETE_ARCHIVED : BulkAction.valueOf(name());
         if (action.isOnArchive() != archived) {
             throw new InvalidRequestException(

@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -87,6 +88,18 @@ final class EventLog {
                 consumer.accept(LoggedEvent.read(reader, sources), number);
             }
             return reader.position();
+        }
+
+        /** A copy without some events, or this chunk if it has none of them. */
+        Chunk without(BiPredicate<LoggedEvent, Long> unwanted) {
+            Chunk copy = new Chunk(log, firstNumber, followsReset, data.length);
+            read(0, (event, number) -> {
+                if (!unwanted.test(event, number)) {
+                    copy.write(number, event);
+                }
+            });
+            copy.lastNumber = lastNumber;
+            return copy.events == events ? this : copy;
         }
 
         private void write(long number, LoggedEvent event) {
@@ -202,6 +215,21 @@ final class EventLog {
     long lastNumber() {
         Chunk last = chunks.peekLast();
         return last == null ? 0 : last.lastNumber;
+    }
+
+    boolean contains(Chunk chunk) {
+        return chunks.contains(chunk);
+    }
+
+    void replace(Chunk old, Chunk copy) {
+        replace(chunks, old, copy);
+    }
+
+    static void replace(ArrayDeque<Chunk> chunks, Chunk old, Chunk copy) {
+        for (int left = chunks.size(); left > 0; left--) {
+            Chunk next = chunks.remove();
+            chunks.add(next == old ? copy : next);
+        }
     }
 
     /** Drops the oldest chunk. */

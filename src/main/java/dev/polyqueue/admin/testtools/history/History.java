@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,6 +228,36 @@ public final class History implements AccountState, ServerState {
         chunks.clear();
         Arrays.fill(writtenIds, 0);
         bytes = 0;
+    }
+
+    /** @param names the accounts; null for all */
+    synchronized List<String> accountsAmong(@Nullable Set<String> names) {
+        return accounts.keySet().stream()
+                .filter(name -> names == null || names.contains(name))
+                .toList();
+    }
+
+    synchronized List<Chunk> chunksOf(String name) {
+        Account account = accounts.get(name);
+        return account == null ? List.of() : account.log.chunks();
+    }
+
+    /**
+     * Removes events from a chunk, by replacing it, because others may be reading it.
+     *
+     * @param unwanted gets each event with its number. It holds up the writers
+     */
+    synchronized void remove(String name, Chunk chunk, BiPredicate<LoggedEvent, Long> unwanted) {
+        Account account = accounts.get(name);
+        if (account != null && account.log.contains(chunk)) {
+            Chunk copy = chunk.without(unwanted);
+            if (copy != chunk) {
+                account.log.replace(chunk, copy);
+                EventLog.replace(chunks, chunk, copy);
+                bytes += copy.bytes() - chunk.bytes();
+                account.reader = null;
+            }
+        }
     }
 
     /** Adds events to an account's log. Readers see all of them or none. */

@@ -5,6 +5,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.ReplayOrigin;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +29,11 @@ public class ReplayRecordRepository {
             ON CONFLICT (consumer_group_id, origin_id, replay_key, queue_id) DO UPDATE
             SET origin_sequence = EXCLUDED.origin_sequence, message_group = EXCLUDED.message_group,
                 bucket = EXCLUDED.bucket, sent_at = EXCLUDED.sent_at, recorded_at = EXCLUDED.recorded_at
+            """;
+
+    private static final String FORGET = """
+            DELETE FROM replay_record
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND origin_id = ANY (:originId::int8[])
             """;
 
     /**
@@ -66,6 +73,15 @@ public class ReplayRecordRepository {
                 .param("messageGroup", texts(replays, Replay::messageGroup))
                 .param("sentAt", sentAt)
                 .param("now", clocks.service().now())
+                .update();
+    }
+
+    /** Deletes the records of erased messages, which would keep the names of their message groups for weeks. */
+    public void forget(Queue queue, ConsumerGroup group, List<Long> origins) {
+        jdbc.sql(FORGET)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", group.id())
+                .param("originId", longs(origins, Long::longValue))
                 .update();
     }
 

@@ -149,6 +149,12 @@ class MessageMaintenanceRepository {
             ORDER BY since LIMIT :limit FOR UPDATE SKIP LOCKED
             """);
 
+    /** Waits for the background job, whose deletions would otherwise look like the end of the rows. */
+    private static final String DISCARDED_OF_QUEUE = """
+            SELECT consumer_group_id FROM discarded_consumer_group WHERE queue_id = :queueId
+            ORDER BY consumer_group_id FOR UPDATE
+            """;
+
     /** One statement for each table, which deletes some rows of discarded consumer groups. */
     private static final List<String> DISCARDED_ROWS = Stream.of(
                     "delivery",
@@ -358,6 +364,16 @@ class MessageMaintenanceRepository {
                 .query((row, _) -> new Discarded(row.getInt("consumer_group_id"), row.getLong("queue_id")))
                 .list();
         return new Shard<>(locked, shard.queueIds());
+    }
+
+    /** Locks all discarded consumer groups of a queue, however recent. */
+    Shard<Discarded> lockDiscardedOf(long queueId) {
+        return Shard.of(
+                queueId,
+                jdbc.sql(DISCARDED_OF_QUEUE)
+                        .param("queueId", queueId)
+                        .query((row, _) -> new Discarded(row.getInt("consumer_group_id"), queueId))
+                        .list());
     }
 
     /** Deletes some rows of discarded consumer groups, from the first table that has any. */

@@ -79,7 +79,7 @@ class ArchiveSearchRepository {
         SearchCriteria criteria = search.criteria();
         ArchiveCriteria wanted = criteria.archive();
         Duration period = policy.periodOf(search.queue());
-        long kept = period.isZero() ? 0 : search.now() - period.toMillis() + 1;
+        long kept = period.isZero() || criteria.withExpired() ? 0 : search.now() - period.toMillis() + 1;
         // No message finishes before it was sent
         long from = Math.max(kept, Math.max(wanted.finishedFrom(), criteria.sentFrom()));
         long until = wanted.finishedUntil();

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.util.List;
+import java.util.Set;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -29,6 +30,9 @@ public class MessageScanService {
          */
         boolean visit(List<FoundMessage> messages, long now);
     }
+
+    /** One part of a scan of several consumer groups and archives. */
+    public record Part(Queue queue, ConsumerGroup consumerGroup, SearchCriteria criteria, Visitor visitor) {}
 
     private final MessageSearchService search;
     private final ClockRegistry clocks;
@@ -74,12 +78,35 @@ public class MessageScanService {
         }));
     }
 
-    /** The snapshot keeps deleted rows from being vacuumed, and its locks keep the archives from being emptied. */
-    private void checkMayContinue(SearchCriteria criteria, Deadline deadline) {
+    /**
+     * Like {@link #scan}, for several parts in turn. They share the snapshot, which on Citus holds only within a node.
+     * Empty consumer groups are left out.
+     */
+    public boolean scanAll(List<Part> parts, Deadline deadline) {
+        return Boolean.TRUE.equals(snapshot.execute(_ -> {
+            Set<Integer> withMessages = search.groupsWithMessages(
+                    parts.stream().map(Part::queue).distinct().toList());
+            return parts.stream()
+                    .filter(part -> part.criteria.state() == MessageState.ARCHIVED
+                            || withMessages.contains(part.consumerGroup.id()))
+                    .allMatch(part -> {
+                        checkMayContinue(part.criteria, deadline);
+                        return scan(part.queue, part.consumerGroup, part.criteria, deadline, part.visitor);
+                    });
+        }));
+    }
+
+    /** @throws ScanAbortedException after the deadline */
+    public static void checkInTime(Deadline deadline) {
         if (deadline.hasPassed()) {
             throw new ScanAbortedException("The search took more than "
                     + deadline.length().toMinutes() + " minutes. Choose a shorter period, or one state");
         }
+    }
+
+    /** The snapshot keeps deleted rows from being vacuumed, and its locks keep the archives from being emptied. */
+    private void checkMayContinue(SearchCriteria criteria, Deadline deadline) {
+        checkInTime(deadline);
         if (criteria.state() == MessageState.ARCHIVED && disk.isAboutToRefuse() && disk.spare() < 0) {
             throw new ScanAbortedException("The disk is nearly full, so the archive is being emptied");
         }

@@ -98,7 +98,9 @@ public class MessageSearchService {
             Archived from = after == null ? null : (Archived) after.after();
             return page(Pass.BY_KEY, archive.next(all, consumerGroup.archiveId(), from, MAX_ROWS, limit), null);
         }
-        long sentAfter = criteria.state() == MessageState.ANY ? hiddenUntil(queue, now) : queue.expiredUntil(now);
+        long sentAfter = criteria.state() != MessageState.ANY
+                ? queue.expiredUntil(now)
+                : criteria.withExpired() ? Long.MIN_VALUE : hiddenUntil(queue, now);
         if (!criteria.ids().isEmpty() && after == null) {
             Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
             if (found.isPresent()) {

@@ -18,6 +18,7 @@ import java.util.List;
  * @param sentUntil epoch milliseconds, exclusive
  * @param archive applies only to the state {@link MessageState#ARCHIVED}
  * @param bodyBytes how many bytes of each body to return
+ * @param withExpired whether to find even the messages that only await their deletion, in a queue or an archive
  */
 public record SearchCriteria(
         MessageState state,
@@ -31,10 +32,59 @@ public record SearchCriteria(
         long sentFrom,
         long sentUntil,
         ArchiveCriteria archive,
-        int bodyBytes) {
+        int bodyBytes,
+        boolean withExpired) {
+
+    /** The conditions of a search for what users can see. */
+    public SearchCriteria(
+            MessageState state,
+            SearchOrder order,
+            String text,
+            List<Long> ids,
+            String inBody,
+            String inAttributes,
+            String messageGroup,
+            String source,
+            long sentFrom,
+            long sentUntil,
+            ArchiveCriteria archive,
+            int bodyBytes) {
+        this(
+                state,
+                order,
+                text,
+                ids,
+                inBody,
+                inAttributes,
+                messageGroup,
+                source,
+                sentFrom,
+                sentUntil,
+                archive,
+                bodyBytes,
+                false);
+    }
+
+    /** The same conditions for everything that is still stored. */
+    public SearchCriteria andExpired() {
+        return new SearchCriteria(
+                state,
+                order,
+                text,
+                ids,
+                inBody,
+                inAttributes,
+                messageGroup,
+                source,
+                sentFrom,
+                sentUntil,
+                archive,
+                bodyBytes,
+                true);
+    }
 
     /** Checks a message that was found by its ID against the conditions that only the database's search checks. */
-    boolean admits(Message message, MessageState actual) {
+    public boolean admits(Message message, MessageState actual) {
         return (state == MessageState.ANY || state == actual)
                 && message.sentAt() >= sentFrom
                 && message.sentAt() < sentUntil
@@ -56,7 +106,8 @@ public record SearchCriteria(
                 sentFrom,
                 until,
                 archive,
-                bodyBytes);
+                bodyBytes,
+                withExpired);
     }
 
     /** The same conditions for messages in another state, or read in another way. */
@@ -73,6 +124,7 @@ public record SearchCriteria(
                 sentFrom,
                 sentUntil,
                 archive,
-                newBodyBytes);
+                newBodyBytes,
+                withExpired);
     }
 }
