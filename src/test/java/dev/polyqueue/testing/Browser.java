@@ -99,6 +99,7 @@ public final class Browser implements AutoCloseable {
                         // Chromium ends when this pipe closes. A signal would reach only Debian's wrapper script
                         "--remote-debugging-pipe",
                         "--accept-lang=en-US", // unlike any user's browser, the headless shell has no default
+                        "--blink-settings=primaryHoverType=2,availableHoverTypes=2", // nor does it report a mouse
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
