@@ -2615,6 +2615,10 @@ paths:
                 value:
                   filter:
                     where: body.customer.email=jane@example.com
+              refusedOtherFilter:
+                value:
+                  filter:
+                    search: jane
         required: true
       responses:
         "200":

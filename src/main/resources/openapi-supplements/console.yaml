@@ -346,6 +346,7 @@ operations:
     parameters: {erasure: {example: id-of-an-erasure}}
     examples:
       customer: {value: {filter: {where: body.customer.email=jane@example.com}}}
+      refusedOtherFilter: {value: {filter: {search: jane}}}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchErasure'}
