@@ -70,6 +70,26 @@ class PreviewBrowserIT {
     }
 
     @Test
+    void aChangedDurationGetsItsOwnWarning() {
+        client.declare("sqs: {queues: [{name: orders, MessageRetentionPeriod: 3600}]}");
+        for (String body : List.of("a", "b")) {
+            client.send(client.urlOf("orders"), body);
+            client.clock("advance", "{\"by\": \"20m\"}");
+        }
+        pages.open(client.pathOf("orders"));
+        pages.press("Pause");
+        pages.fill("Resume after", "30m");
+        pages.press("Pause");
+        pages.seeText("1 message will expire before the pause ends.");
+
+        pages.fill("Resume after", "50m");
+        pages.press("Pause");
+
+        pages.seeText("2 messages will expire before the pause ends.");
+        assertThat(client.get("/orders").get("pauses")).isEmpty();
+    }
+
+    @Test
     void aStoppedReplayOffersOnlyTheRest() {
         createArchivingQueue();
         PreviewIT.stopReplay(client, "orders");
