@@ -56,7 +56,7 @@ class TaskScopeIT {
         String held = receive();
         tick();
 
-        assertThat(run("delete", "search=")).containsExactly(2, 1);
+        assertThat(run("delete", "order=oldest")).containsExactly(2, 1);
         assertThat(client.listed("body", "/q/messages")).containsExactly(held);
         assertThat(run("delete", "state=inFlight")).containsExactly(1, 0);
     }

@@ -61,16 +61,20 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
 
     @Override
     public void change(Queue queue, Map<String, ?> body) {
-        UpdateQueueDetails changes = new RequestDeclaration(body)
+        queues.update(new OciQueue(queue), readChanges(body), Precondition.NOT_BUSY);
+    }
+
+    private UpdateQueueDetails readChanges(Map<String, ?> body) {
+        return new RequestDeclaration(body)
                 .unchangeable(QueueReader.FIXED.toArray(String[]::new))
                 .read((value, problems) ->
                         reader(problems).readChanges(value, "an OCI queue", UpdateQueueDetails.class));
-        queues.update(new OciQueue(queue), changes, Precondition.NOT_BUSY);
     }
 
     /** It is one of {@link QueueReader#FIXED}. */
     @Override
     public Duration retentionAfter(Queue queue, Map<String, ?> body) {
+        readChanges(body); // refuses what the change would refuse
         return queue.settings().retention();
     }
 
