@@ -10,6 +10,7 @@ import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
+import dev.polyqueue.engine.message.archive.ArchiveUsage;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -94,18 +96,25 @@ public final class SearchScopeResolver {
         Set<Integer> withMessages = scope.state == MessageState.ARCHIVED
                 ? Set.of()
                 : paths.withTargets(messages.groupsWithMessages(scope.queues()));
-        return targets(scope, paths, group -> withMessages.contains(group.id()));
+        return targets(scope, paths, group -> withMessages.contains(group.id()), archives::usage);
     }
 
-    /** In the order in which to search them. */
+    /** In the order in which to search them. It fails rather than leave out an archive that it cannot reach. */
     public List<Target> allTargets(SearchScope scope) {
-        return targets(scope, new DeadLetterPaths(scope.queues()), _ -> scope.state != MessageState.ARCHIVED);
+        return targets(
+                scope,
+                new DeadLetterPaths(scope.queues()),
+                _ -> scope.state != MessageState.ARCHIVED,
+                archives::completeUsage);
     }
 
-    private List<Target> targets(SearchScope scope, DeadLetterPaths paths, Predicate<ConsumerGroup> mayHaveMessages) {
+    private List<Target> targets(
+            SearchScope scope,
+            DeadLetterPaths paths,
+            Predicate<ConsumerGroup> mayHaveMessages,
+            Function<List<Queue>, Map<Integer, ArchiveUsage>> usage) {
         boolean withArchives = scope.state == MessageState.ANY || scope.state == MessageState.ARCHIVED;
-        Set<Integer> withArchived =
-                withArchives ? archives.usage(scope.queues()).keySet() : Set.of();
+        Set<Integer> withArchived = withArchives ? usage.apply(scope.queues()).keySet() : Set.of();
         List<Target> targets = new ArrayList<>();
         for (Entry entry : scope.entries) {
             boolean archivesNew =

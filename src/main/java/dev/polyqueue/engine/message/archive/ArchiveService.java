@@ -1,6 +1,8 @@
 package dev.polyqueue.engine.message.archive;
 
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.citus.ShardRunner.Results;
 import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.message.archive.ArchiveGapRecorder.Gap;
 import dev.polyqueue.engine.message.archive.ArchiveRepository.StoredMessage;
@@ -94,10 +96,31 @@ public class ArchiveService {
      * on a Citus worker that is down.
      */
     public Map<Integer, ArchiveUsage> usage(List<Queue> queues) {
+        return byGroup(pollUsage(queues));
+    }
+
+    /**
+     * Like {@link #usage}, for work that must not miss an archive.
+     *
+     * @throws StoreUnavailableException if a Citus worker has not answered
+     */
+    public Map<Integer, ArchiveUsage> completeUsage(List<Queue> queues) {
+        Results<UsedArchive> found = pollUsage(queues);
+        if (!found.complete()) {
+            throw StoreUnavailableException.unreachable();
+        }
+        return byGroup(found);
+    }
+
+    private Results<UsedArchive> pollUsage(List<Queue> queues) {
         List<Archive> archives = queues.stream()
                 .flatMap(queue -> queue.allConsumerGroups().stream().map(group -> policy.archiveOf(queue, group)))
                 .toList();
-        return shards.poll(archives, Archive::queueId, repository::usage).values().stream()
+        return shards.poll(archives, Archive::queueId, repository::usage);
+    }
+
+    private static Map<Integer, ArchiveUsage> byGroup(Results<UsedArchive> found) {
+        return found.values().stream()
                 .collect(Collectors.toMap(used -> used.archive().consumerGroupId(), UsedArchive::usage));
     }
 
