@@ -201,7 +201,9 @@ class EraseIT {
                 .contains("Erased 1 message.");
         assertThat(client.listed("body", "/orders/messages?group=shipping")).containsExactly(order(jane, "shared"));
         assertThat(run(client, "erase orders -y --where " + condition).expect(0))
-                .contains("Erased 2 messages.");
+                .contains("Warning: It covers only what you have named.", "Erased 2 messages.");
+        assertThat(run(client, "erase --dry-run --where " + condition).expect(0))
+                .doesNotContain("It covers only");
 
         assertThat(client.bodies("mails")).hasSize(1);
         assertThat(remembered(client)).contains("mail\\\"").doesNotContain("shared");

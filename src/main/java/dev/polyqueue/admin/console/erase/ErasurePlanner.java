@@ -98,7 +98,9 @@ final class ErasurePlanner {
                     job.redacted(),
                     taskIds,
                     lastPublication,
-                    previewer.describe(counts, remembered).toJson(),
+                    previewer
+                            .describe(counts, remembered, job.scope().isOneQueue())
+                            .toJson(),
                     null);
         }
 

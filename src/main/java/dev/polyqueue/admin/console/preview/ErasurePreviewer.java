@@ -28,8 +28,11 @@ public final class ErasurePreviewer {
         this.apis = apis;
     }
 
-    /** @param remembered the number of messages in this server's history */
-    public Preview describe(ErasureCounts found, long remembered) {
+    /**
+     * @param remembered the number of messages in this server's history
+     * @param isOneQueue whether the user has named a queue
+     */
+    public Preview describe(ErasureCounts found, long remembered, boolean isOneQueue) {
         Preview.Builder preview = new Preview.Builder();
         preview.notes.addAll(places(found));
         if (remembered > 0) {
@@ -44,6 +47,12 @@ public final class ErasurePreviewer {
                         : Effect.note("meaning", "Nothing is archived, and this cannot be undone."));
         if (found.inFlight > 0) {
             preview.warnings.add(Effect.of("inFlight", found.inFlight, "A consumer may be working on #."));
+        }
+        if (isOneQueue) {
+            preview.warnings.add(Effect.note(
+                    "elsewhere",
+                    "It covers only what you have named. Matches in other queues, dead-letter queues, consumer groups"
+                            + " and topics stay there. To erase those too, name no queue."));
         }
         preview.warnings.add(Effect.note(
                 "outOfReach",
