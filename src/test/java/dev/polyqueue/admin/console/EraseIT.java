@@ -413,6 +413,18 @@ class EraseIT {
         assertThat(client.bodies("orders")).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"except", "until", "sentBefore", "state", "cause"})
+    void anEmptyLimitIsRefusedInsteadOfIgnored(String name) {
+        client.createQueue("orders");
+        String path = "/_polyqueue/previews/erasures?queue=orders&account=" + client.account;
+        String body = JsonMapper.shared().writeValueAsString(Map.of("filter", Map.of("where", condition, name, "")));
+
+        assertThat(client.sendJson("POST", path, body).body()).contains(name + " must not be empty");
+        assertThat(client.sendJson("POST", path, request(condition)).statusCode())
+                .isEqualTo(201);
+    }
+
     @Test
     void manyMessagesTakeSeveralSteps() {
         client.createQueue("orders");

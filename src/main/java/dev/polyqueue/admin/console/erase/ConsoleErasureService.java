@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console.erase;
 import dev.polyqueue.admin.console.catalog.QueueApi;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.SearchScope;
 import dev.polyqueue.admin.console.message.SearchScopeResolver;
 import dev.polyqueue.admin.console.preview.Preview;
@@ -152,6 +153,7 @@ class ConsoleErasureService {
             throw new InvalidRequestException("An erasure needs a condition, such as body.customer.id=42, and none"
                     + " of its conditions may have an empty value");
         }
+        parameters.forEach(DeadLetterCauseFinder::refuseIfEmpty);
         return scope;
     }
 

@@ -43,7 +43,7 @@ public final class DeadLetterCauseFinder {
     }
 
     /** A list ignores an empty condition. Here an unset shell variable would then select everything. */
-    private static void refuseIfEmpty(String name, String value) {
+    public static void refuseIfEmpty(String name, String value) {
         boolean isEmpty = name.equals("search") ? value.isBlank() : value.isEmpty();
         if (isEmpty && !MAY_BE_EMPTY.matcher(name).matches()) {
             throw new InvalidRequestException(name + " must not be empty. Give it a value, or leave it out");
