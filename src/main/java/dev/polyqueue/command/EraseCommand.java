@@ -19,7 +19,10 @@ final class EraseCommand extends ServerCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final String REPEAT = "To see whether a match remains, run this command again.";
 
-    @Parameters(arity = "0..1", paramLabel = QueueOptions.LABEL, description = "The queue. Default: all queues")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = QueueOptions.LABEL,
+            description = "The queue. Default: all, in all accounts")
     @Nullable
     String name;
 

@@ -25,7 +25,7 @@ final class QueueOptions {
     @Option(
             names = "--account",
             paramLabel = "<id>",
-            description = "The account. A change needs it outside the default account")
+            description = "The account. Changing a named queue needs it outside the default account")
     @Nullable
     String account;
 
