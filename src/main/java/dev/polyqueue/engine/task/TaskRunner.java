@@ -5,6 +5,7 @@ import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.TaskRateLimiter.Allowance;
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -46,6 +47,7 @@ public class TaskRunner {
     private final TransactionRunner transactions;
     private final QueueCache queues;
     private final ReceiverRegistry receivers;
+    private final ClockGuard clockGuard;
     private final ErrorHandler failures;
     private final ApplicationEventPublisher events;
     private final TaskScheduler scheduler;
@@ -62,6 +64,7 @@ public class TaskRunner {
             QueueCache queues,
             ReceiverRegistry receivers,
             ClockRegistry clocks,
+            ClockGuard clockGuard,
             ErrorHandler failures,
             ApplicationEventPublisher events,
             TaskScheduler scheduler) {
@@ -69,6 +72,7 @@ public class TaskRunner {
         this.transactions = transactions;
         this.queues = queues;
         this.receivers = receivers;
+        this.clockGuard = clockGuard;
         this.failures = failures;
         this.events = events;
         this.scheduler = scheduler;
@@ -137,6 +141,7 @@ public class TaskRunner {
         if (task == null) {
             return false;
         }
+        clockGuard.hold(task.account()::equals);
         Allowance allowance =
                 rates.allowance(task.account(), new TaskProgress(id, task.doneMessages()), task.perSecond());
         // The clock may have been set back while the stored times have not. A reset that begins later waits for the row

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -29,6 +30,7 @@ class TaskRunnerTest {
     private final List<Throwable> reported = new ArrayList<>();
     private final ClockRegistry clocks = mock(ClockRegistry.class);
     private final TaskScheduler scheduler = mock(TaskScheduler.class);
+    private ClockGuard clockGuard = _ -> {};
 
     /** A kind of task with one task, which is active unless a test says otherwise. */
     private static final class OneTask implements TaskHandler<OneTask>, Task {
@@ -93,6 +95,17 @@ class TaskRunnerTest {
         public Optional<TaskEndedEvent> outcome() {
             return Optional.empty();
         }
+    }
+
+    @Test
+    void aStepReadsTheClockAfterFollowingAnotherServersReset() {
+        when(clocks.now("account")).thenReturn(9_000L);
+        clockGuard = accounts -> when(clocks.now("account")).thenReturn(accounts.test("account") ? 1_000L : 9_000L);
+        OneTask task = new OneTask("task", null);
+
+        runner(task).runRound();
+
+        assertThat(task.now).isEqualTo(1_000);
     }
 
     @Test
@@ -191,6 +204,7 @@ class TaskRunnerTest {
                 mock(QueueCache.class),
                 mock(ReceiverRegistry.class),
                 clocks,
+                accounts -> clockGuard.hold(accounts),
                 reported::add,
                 event -> {},
                 scheduler);
