@@ -80,8 +80,11 @@ public final class Losses {
 
     /** How many archived messages a new period would delete earlier than the present one. */
     public static long keptLongerThan(Duration period, Queue present, ArchiveService archives) {
-        return archives.usage(List.of(present)).values().stream()
-                .filter(usage -> !period.isZero() && usage.period() > period.toMillis())
+        if (period.isZero()) {
+            return 0;
+        }
+        return archives.completeUsage(List.of(present)).values().stream()
+                .filter(usage -> usage.period() > period.toMillis())
                 .mapToLong(ArchiveUsage::messages)
                 .sum();
     }

@@ -332,6 +332,13 @@ class EraseIT {
                     .queryForList("SELECT id FROM queue WHERE account = ?", Long.class, queue.client.account)));
             try {
                 assertThat(run(queue.client, command).expect(1)).contains("Nothing was changed.");
+                run(queue.client, "find --where state=archived --where " + condition)
+                        .expect(1);
+                assertThat(queue.client
+                                .post(queue.path("/previews/settings"), "{\"archive\":\"1m\"}")
+                                .has("warnings"))
+                        .as("a preview that could not count")
+                        .isFalse();
             } finally {
                 distribution.setUnreachable(Set.of());
             }

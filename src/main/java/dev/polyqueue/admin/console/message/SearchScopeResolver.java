@@ -10,7 +10,6 @@ import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
-import dev.polyqueue.engine.message.archive.ArchiveUsage;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -24,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,25 +94,18 @@ public final class SearchScopeResolver {
         Set<Integer> withMessages = scope.state == MessageState.ARCHIVED
                 ? Set.of()
                 : paths.withTargets(messages.groupsWithMessages(scope.queues()));
-        return targets(scope, paths, group -> withMessages.contains(group.id()), archives::usage);
+        return targets(scope, paths, group -> withMessages.contains(group.id()));
     }
 
-    /** In the order in which to search them. It fails rather than leave out an archive that it cannot reach. */
+    /** In the order in which to search them. */
     public List<Target> allTargets(SearchScope scope) {
-        return targets(
-                scope,
-                new DeadLetterPaths(scope.queues()),
-                _ -> scope.state != MessageState.ARCHIVED,
-                archives::completeUsage);
+        return targets(scope, new DeadLetterPaths(scope.queues()), _ -> scope.state != MessageState.ARCHIVED);
     }
 
-    private List<Target> targets(
-            SearchScope scope,
-            DeadLetterPaths paths,
-            Predicate<ConsumerGroup> mayHaveMessages,
-            Function<List<Queue>, Map<Integer, ArchiveUsage>> usage) {
+    private List<Target> targets(SearchScope scope, DeadLetterPaths paths, Predicate<ConsumerGroup> mayHaveMessages) {
         boolean withArchives = scope.state == MessageState.ANY || scope.state == MessageState.ARCHIVED;
-        Set<Integer> withArchived = withArchives ? usage.apply(scope.queues()).keySet() : Set.of();
+        Set<Integer> withArchived =
+                withArchives ? archives.completeUsage(scope.queues()).keySet() : Set.of();
         List<Target> targets = new ArrayList<>();
         for (Entry entry : scope.entries) {
             boolean archivesNew =
