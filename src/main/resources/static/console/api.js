@@ -1,4 +1,4 @@
-import { drafts } from './drafts.js';
+import { drafts, unfinished } from './drafts.js';
 import { NO_ANSWER, pause } from './query.js';
 import { idleHeader, logIn, sessionHeaders } from './session.js';
 
@@ -13,7 +13,7 @@ const TURNED_AWAY = [401, 403, 429];
 /** Well within the day for which the server keeps a key. */
 const KEY_LIFETIME = 12 * 3_600_000;
 
-/** Only a user with a draft stays to read this. */
+/** Only a user with a draft or an unfinished import stays to read this. */
 const LOGGED_OUT = 'You are logged out. To keep this screen, log in again in another tab';
 
 export const NO_OUTCOME = `${NO_ANSWER}, so it may or may not have made this change.`;
@@ -65,7 +65,7 @@ export async function exchange(address, { method = 'GET', timeout = undefined, .
     throw Object.assign(new Error(isRead ? NO_ANSWER : NO_OUTCOME, { cause }), { status: undefined });
   });
   if (status === 401) {
-    setTimeout(() => drafts.size === 0 && logIn()); // by then, a refused form is a draft again
+    setTimeout(() => drafts.size + unfinished.size === 0 && logIn()); // by then, a refused form is a draft again
   }
   if (!ok) {
     throw Object.assign(new Error(answer.code === 'LoginRequired' ? LOGGED_OUT : answer.detail), {

@@ -2,6 +2,7 @@
 
 import { Component } from './preact.module.js';
 import { NO_OUTCOME, retried } from './api.js';
+import { unfinished } from './drafts.js';
 import { dismissButton, tags } from './elements.js';
 import { also, NO_ANSWER, notices, outage, pause, refreshAll } from './query.js';
 
@@ -103,6 +104,7 @@ export class Change {
   reset() {
     this.#reason = undefined;
     this.#write = undefined;
+    unfinished.delete(this);
     this.announce(false);
   }
 
@@ -121,9 +123,11 @@ export class Change {
     Object.assign(this, { name, isBusy: true });
     this.#reason = undefined;
     running.add(this);
+    this.#isUnfinished && unfinished.add(this);
     this.announce(this.#isGone);
     await this.#attempt(work);
     running.delete(this);
+    this.#isUnfinished?.() || unfinished.delete(this);
     this.announce(this.#isUnseen && Boolean(this.failure || this.#status));
     // The pause lets the work's navigation happen first. A failure may have had an effect too
     const refreshed = Promise.race([pause(0).then(refreshAll), pause(MAX_REFRESH)]);

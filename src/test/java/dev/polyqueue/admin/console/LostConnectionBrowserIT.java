@@ -114,6 +114,22 @@ class LostConnectionBrowserIT {
     }
 
     @Test
+    void anInterruptedImportOutlastsItsLogin(@TempDir Path folder) throws IOException {
+        ConsoleClient client = new ConsoleClient(server);
+        loseSecondPart(client, folder);
+
+        intercept("/_polyqueue", answer(401, "application/problem+json", """
+                {"status": 401, "code": "LoginRequired", "detail": "Log in"}"""));
+        pages.seeText("log in again in another tab");
+        handler = this::forward;
+        pages.seeNoText("log in again in another tab");
+        pages.press("Continue");
+
+        pages.seeText("Imported 1,100 messages");
+        assertThat(exportedLines(client)).isEqualTo(1_100);
+    }
+
+    @Test
     void anImportThatIsStoppedAsItContinuesStoresNothingTwice(@TempDir Path folder) throws IOException {
         ConsoleClient client = new ConsoleClient(server);
         loseSecondPart(client, folder);
