@@ -157,6 +157,19 @@ class TransferIT {
     }
 
     @Test
+    void onlyAMessageOfMoreThanOneMebibyteNeedsALargerRequest() {
+        client.createQueue("parts");
+        String path = "/parts/import/check?from=start&more=true&account=" + client.account;
+        String unfinished = "{\"body\": \"" + "x".repeat(1 << 20);
+
+        assertThat(List.of(800_000, 1 << 20))
+                .map(length -> load(path, unfinished.substring(0, length))
+                        .at("/part/nextBytes")
+                        .intValue())
+                .containsExactly(1 << 20, 2 << 20);
+    }
+
+    @Test
     void anInvalidMessageStopsTheWholeRequestAndADuplicateOnlyItself() {
         client.createFifoQueue("checked.fifo");
         String file = """

@@ -160,9 +160,8 @@ class MessageImportService {
                 throw new InvalidRequestException(
                         "What follows line " + reader.position().line() + " is longer than any message");
             }
-            int nextBytes = read == 0
-                    ? Math.clamp(2L * length, MIN_PART_BYTES, ApiRequest.MAX_BODY_BYTES)
-                    : Math.clamp(2L * read, MIN_PART_BYTES, USUAL_PART_BYTES);
+            int most = read == 0 && length >= USUAL_PART_BYTES ? ApiRequest.MAX_BODY_BYTES : USUAL_PART_BYTES;
+            int nextBytes = Math.clamp(2L * (read == 0 ? length : read), MIN_PART_BYTES, most);
             return new ImportedPart(
                     read,
                     messages,
