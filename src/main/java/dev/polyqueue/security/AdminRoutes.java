@@ -45,8 +45,10 @@ public final class AdminRoutes {
     /** A selection changes no message, and a viewer needs one for an export. */
     private static final RequestMatcher SELECTIONS = pathPattern(HttpMethod.POST, "/_polyqueue/queues/*/selections");
 
-    /** Nor does a preview. */
-    private static final RequestMatcher PREVIEWS = pathPattern("/_polyqueue/{kind:queues|topics}/*/previews/**");
+    /** Nor does a preview, or the check of a file. */
+    private static final RequestMatcher PREVIEWS = new OrRequestMatcher(
+            pathPattern("/_polyqueue/{kind:queues|topics}/*/previews/**"),
+            pathPattern("/_polyqueue/queues/*/import/check"));
 
     /** The {@link #CHANGES} that need an operator. */
     public static final RequestMatcher WRITES = request -> CHANGES.matches(request)

@@ -155,7 +155,7 @@ class EveryRouteIT {
                 .filter(route -> !route.request().target().equals("/_polyqueue/queue-file/plan"))
                 .filter(route -> !route.request()
                         .target()
-                        .matches("/_polyqueue/(queues|topics)/[^/]+/(selections|previews/[^?]+)(\\?.*)?"))
+                        .matches("/_polyqueue/(queues|topics)/[^/]+/(selections|previews/[^?]+|import/check)(\\?.*)?"))
                 .filter(route -> !route.request().body().contains("GetCallerIdentity"))
                 .toList();
     }

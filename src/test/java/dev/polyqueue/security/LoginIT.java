@@ -400,6 +400,9 @@ class LoginIT {
         assertThat(send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/selections?search=hush-1&" + account))
                         .status())
                 .isEqualTo(201);
+        RawRequest check = RawRequest.of("POST", queue + "/import/check?" + account)
+                .withBody("application/x-ndjson", "{\"body\":\"hush-1\"}");
+        assertThat(send(TestUsers.VIEWER, check).status()).isEqualTo(200);
         send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
         send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge?" + account));
         send(
