@@ -31,7 +31,7 @@ class ManyQueuesSearchIT {
     }
 
     @Test
-    void searchesAndTheDiagramSeeAQueueThatAnotherServerHasJustCreated() {
+    void searchesSeeAQueueThatAnotherServerHasJustCreated() {
         crowd.declare(IntStream.range(0, 2_000)
                 .mapToObj(number -> "{name: q" + number + "}")
                 .collect(Collectors.joining(", ", "sqs: {queues: [", "]}")));
@@ -40,8 +40,5 @@ class ManyQueuesSearchIT {
 
         first.send(first.createQueue("newer"), "needle");
         assertThat(readFromSecond("/search?search=needle&")).contains("older", "newer");
-
-        first.createQueue("newest");
-        assertThat(readFromSecond("/diagram?")).contains("newest");
     }
 }

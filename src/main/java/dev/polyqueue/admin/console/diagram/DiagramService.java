@@ -86,7 +86,7 @@ class DiagramService {
         AccountFilter accounts = AccountFilter.of(account, apis);
         limit.checkTopicsLoadable(accounts.names()); // the edges keep all filters
         Map<Long, Depth> depths = counts.latest();
-        Stream<Entry> shown = catalog.all().stream()
+        Stream<Entry> shown = catalog.paced().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()));
         DiagramGraph graph = new DiagramGraph(new QueueLookup(queues));
         Collection<Entry> entries =
