@@ -131,7 +131,7 @@ class PreviewBrowserIT {
             Held late = queue.receive().getFirst();
             queue.advance("5m");
             queue.receive();
-            catchThrowable(late.delete()::run);
+            var _ = catchThrowable(late.delete()::run);
             ConsoleClient own = queue.client;
             assertThat(List.of(
                             own.change("PATCH", "/orders", "{'capabilities': [{'type': 'CONSUMER_GROUPS'}]}"),

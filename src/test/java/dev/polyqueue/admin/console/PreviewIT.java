@@ -102,7 +102,7 @@ class PreviewIT {
             await().untilAsserted(() ->
                     assertThat(run(redrive)).contains("Found 2 messages").doesNotContain("Warning"));
 
-            catchThrowable(late.delete()::run); // each API answers in its own way
+            var _ = catchThrowable(late.delete()::run); // each API answers in its own way
 
             await().untilAsserted(() ->
                     assertThat(run(redrive)).contains("Warning: A consumer has already finished 1 message"));
