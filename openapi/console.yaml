@@ -4368,7 +4368,6 @@ components:
           - release
           - redrive
           - replay
-          - erase
         messages:
           type: array
           description: "The keys of 1 to 10,000 messages"
@@ -5997,7 +5996,6 @@ components:
           - release
           - redrive
           - replay
-          - erase
         filter:
           type: object
           additionalProperties:
@@ -7034,7 +7032,6 @@ components:
           - release
           - redrive
           - replay
-          - erase
         perSecond:
           type: integer
           format: int32

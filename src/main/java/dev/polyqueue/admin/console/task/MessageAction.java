@@ -13,20 +13,10 @@ enum MessageAction {
     @JsonProperty("redrive")
     REDRIVE,
     @JsonProperty("replay")
-    REPLAY,
-    /** Only in a task that an erasure has started. */
-    @JsonProperty("erase")
-    ERASE;
-
-    static MessageAction of(BulkAction action) {
-        return action.erases() ? ERASE : action == BulkAction.DELETE_ARCHIVED ? DELETE : valueOf(action.name());
-    }
+    REPLAY;
 
     /** @throws InvalidRequestException if it does not apply to such messages */
     BulkAction toBulkAction(boolean archived) {
-        if (this == ERASE) {
-            throw new InvalidRequestException("To erase messages, use previewErasure");
-        }
         BulkAction action = archived && this == DELETE ? BulkAction.DELETE_ARCHIVED : BulkAction.valueOf(name());
         if (action.isOnArchive() != archived) {
             throw new InvalidRequestException(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TaskView(
         String id,
-        MessageAction action,
+        TaskAction action,
         boolean archived,
         String status,
         String group,
@@ -45,7 +45,7 @@ public record TaskView(
     public static TaskView of(BulkTask task, long now) {
         return new TaskView(
                 task.id(),
-                MessageAction.of(task.action()),
+                TaskAction.of(task.action()),
                 task.action().isOnArchive(),
                 task.status().name().toLowerCase(Locale.ROOT),
                 task.group(),
