@@ -32,10 +32,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a server does while it believes that a queue's Citus worker is down. Tested on plain PostgreSQL. */
 @ResourceLock(UnreachableQueueIT.OUTAGE)
-public class UnreachableQueueIT {
+class UnreachableQueueIT {
 
     /** The lock of tests that declare an outage. The server has one set of unreachable queues, which each replaces. */
-    public static final String OUTAGE = "the shared server's unreachable queues";
+    static final String OUTAGE = "the shared server's unreachable queues";
 
     /** More than a claim looks at. */
     private static final int EXHAUSTED = ClaimResult.MAX_REMOVALS + 100;

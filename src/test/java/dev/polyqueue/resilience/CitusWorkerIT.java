@@ -2,6 +2,7 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.common.ServiceException;
@@ -140,6 +141,7 @@ class CitusWorkerIT {
                 assertThat(direct.admin().readiness().statusCode()).isEqualTo(200);
                 assertThat(direct.admin().get("/server").path("problems").toString())
                         .contains("A Citus worker cannot be reached");
+                assertNoArchiveIsLeftOut(direct, lost, spared);
             }
 
             await("the worker to be used again")
@@ -151,6 +153,17 @@ class CitusWorkerIT {
                     .until(() -> spared.receive().isEmpty() && deadLetters.size() == 1);
             awaitBatchesOn(first, direct, lost);
         }
+    }
+
+    private static void assertNoArchiveIsLeftOut(Node server, SqsQueue lost, SqsQueue spared) {
+        String shorter = "{\"archive\":\"1m\"}";
+        String preview = "/queues/%s/previews/settings?account=000000000000";
+        server.admin().post(preview.formatted(spared.name()), shorter);
+
+        assertThatThrownBy(() -> server.admin().post(preview.formatted(lost.name()), shorter))
+                .hasMessageContaining("503");
+        assertThatThrownBy(() -> server.admin().get("/search?state=archived&search=x"))
+                .hasMessageContaining("503");
     }
 
     @Test

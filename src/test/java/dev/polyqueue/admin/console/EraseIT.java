@@ -7,8 +7,6 @@ import dev.polyqueue.admin.console.ArchivingQueue.Held;
 import dev.polyqueue.admin.console.ArchivingQueue.Kind;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.command.CommandRun;
-import dev.polyqueue.engine.UnreachableQueueIT;
-import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.security.AuditLog;
 import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.TestServer;
@@ -17,11 +15,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -316,35 +312,6 @@ class EraseIT {
 
         assertThat(start(client, preview, condition).get("text").asString())
                 .contains("1 message still matches", "is in newer");
-    }
-
-    @Test
-    @ResourceLock(UnreachableQueueIT.OUTAGE)
-    void anArchiveOnAWorkerThatIsDownFailsIt() {
-        Distribution distribution = TestServer.shared().bean(Distribution.class);
-        try (ArchivingQueue queue = new ArchivingQueue(Kind.SQS)) {
-            queue.send(order(jane, "archived"));
-            queue.consume();
-            String command = "erase -y --where state=archived --where " + condition;
-            distribution.setUnreachable(Set.copyOf(TestServer.shared()
-                    .database()
-                    .jdbc()
-                    .queryForList("SELECT id FROM queue WHERE account = ?", Long.class, queue.client.account)));
-            try {
-                assertThat(run(queue.client, command).expect(1)).contains("Nothing was changed.");
-                run(queue.client, "find --where state=archived --where " + condition)
-                        .expect(1);
-                assertThat(queue.client
-                                .post(queue.path("/previews/settings"), "{\"archive\":\"1m\"}")
-                                .has("warnings"))
-                        .as("a preview that could not count")
-                        .isFalse();
-            } finally {
-                distribution.setUnreachable(Set.of());
-            }
-
-            assertThat(run(queue.client, command).expect(0)).contains("Erased 1 message.");
-        }
     }
 
     /** That server does not know the mark, so it archives the message. */

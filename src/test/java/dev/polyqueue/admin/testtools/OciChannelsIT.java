@@ -287,7 +287,7 @@ class OciChannelsIT {
     @ValueSource(strings = {"duplicate", "reorder"})
     void faultsNeverDuplicateOrReorderAChannel(String effect) {
         orders.put("eu", "a", "b");
-        tools.inject("{'queue':'orders','" + effect + "':true}");
+        tools.inject("{'" + effect + "':true}");
 
         List<Received> batch = orders.get();
         batch.forEach(orders::delete);

@@ -133,7 +133,7 @@ class LiveExportIT {
         account.send(url, "before");
 
         try (MessageExport export = server.bean(MessageExportService.class)
-                .export(queue, null, Map.of("sentBefore", sentBefore), null, null)) {
+                .export(queue, null, sentBefore.isEmpty() ? Map.of() : Map.of("sentBefore", sentBefore), null, null)) {
             server.bean(ClockRegistry.class).advance(account.number, Duration.ofSeconds(1));
             account.send(url, "after");
 
