@@ -1,12 +1,17 @@
 package dev.polyqueue.provisioning;
 
+import static dev.polyqueue.engine.message.search.AgeCountService.MAX_COUNTED;
+
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
 import dev.polyqueue.engine.message.archive.ArchiveService;
 import dev.polyqueue.engine.message.archive.ArchiveUsage;
+import dev.polyqueue.engine.message.search.AgeCount;
+import dev.polyqueue.engine.message.search.AgeCountService;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import java.time.Duration;
@@ -60,8 +65,12 @@ public final class Losses {
         if (!shortens(present, declared)) {
             return null;
         }
-        return "messages older than %d seconds expire. The queue has %s"
-                .formatted(declared.settings().retention().toSeconds(), messages(count(present, engine)));
+        Duration period = declared.settings().retention();
+        long now = now(present, engine);
+        AgeCount stored =
+                ages(engine).inQueue(present, present.allConsumerGroups(), now, now - period.toMillis(), MAX_COUNTED);
+        return "messages older than %d seconds expire. The queue has %s%s"
+                .formatted(period.toSeconds(), messages(count(present, engine)), atOnce(stored));
     }
 
     /**
@@ -72,10 +81,26 @@ public final class Losses {
     public static @Nullable String ofArchive(Queue present, QueueDefinition declared, EngineServices engine) {
         Duration period = engine.beans().getBean(ArchivePolicy.class).periodOf(declared);
         long affected = keptLongerThan(period, present, engine.beans().getBean(ArchiveService.class));
-        return affected == 0
-                ? null
-                : "archived messages older than %d seconds are deleted. The archive has %s"
-                        .formatted(period.toSeconds(), messages(affected));
+        if (affected == 0) {
+            return null;
+        }
+        AgeCount stored = ages(engine).inArchives(present, now(present, engine) - period.toMillis(), MAX_COUNTED);
+        return "archived messages older than %d seconds are deleted. The archive has %s%s"
+                .formatted(period.toSeconds(), messages(affected), atOnce(stored));
+    }
+
+    private static String atOnce(AgeCount stored) {
+        return stored.older() == 0
+                ? ""
+                : ", of which %s%d would go at once".formatted(stored.isComplete() ? "" : "at least ", stored.older());
+    }
+
+    private static AgeCountService ages(EngineServices engine) {
+        return engine.beans().getBean(AgeCountService.class);
+    }
+
+    private static long now(Queue queue, EngineServices engine) {
+        return engine.beans().getBean(ClockRegistry.class).now(queue.account());
     }
 
     /** How many archived messages a new period would delete earlier than the present one. */

@@ -3,6 +3,7 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.command.CommandRun;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.testing.Http;
 import jakarta.persistence.EntityManagerFactory;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -220,6 +222,35 @@ class PlanAndApplyIT extends RestartFixture {
                 .doesNotContain("hunter2");
         assertThat(plan.lines().filter(line -> line.startsWith("    ") && !line.contains(" -> ")))
                 .allMatch(line -> line.matches(".*(CAN LOSE|replaces it|need a policy).*"));
+    }
+
+    @Test
+    void aPlanCountsWhatAShorterPeriodTakesAtOnce() {
+        String file = NAMED + "sqs: {queues: [{name: a, MessageRetentionPeriod: %d, archive: %s}]}";
+        String url = server.url() + "/000000000000/a";
+        start(file.formatted(600, "1d"));
+        for (String body : new String[] {"one", "two"}) {
+            sqs.sendMessage(message -> message.queueUrl(url).messageBody(body));
+        }
+        String receipt = sqs.receiveMessage(receive -> receive.queueUrl(url))
+                .messages()
+                .getFirst()
+                .receiptHandle();
+        sqs.deleteMessage(delete -> delete.queueUrl(url).receiptHandle(receipt));
+        String shorter = file.formatted(60, "1m");
+        assertThat(plan(2, shorter)).contains("The archive has 1 message").doesNotContain("at once");
+
+        ClockRegistry clocks = server.bean(ClockRegistry.class);
+        clocks.advance("000000000000", Duration.ofMinutes(2));
+        try {
+            sqs.sendMessage(message -> message.queueUrl(url).messageBody("young"));
+
+            assertThat(plan(2, shorter))
+                    .contains("The queue has 2 messages, of which 1 would go at once")
+                    .contains("The archive has 1 message, of which 1 would go at once");
+        } finally {
+            clocks.reset("000000000000");
+        }
     }
 
     @Test

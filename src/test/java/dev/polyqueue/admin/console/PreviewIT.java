@@ -270,7 +270,7 @@ class PreviewIT {
             assertThat(preview.apply(7200).get("warnings")).isEmpty();
             assertThat(preview.apply(60).get("warnings").findValuesAsString("text"))
                     .containsExactly(
-                            "2 messages in the queue are older than 1 minute, and will be deleted at once.",
+                            "2 messages in the queue are older than 1 minute, and will expire at once.",
                             "1 message in the queue will be deleted earlier, at the age of 1 minute.");
             assertThat(queue.consume()).hasSize(3);
         }

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.console.preview;
 
+import static dev.polyqueue.engine.message.search.AgeCountService.MAX_COUNTED;
+
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.function.FunctionCatalog;
 import dev.polyqueue.engine.message.archive.ArchivePolicy;
@@ -27,9 +29,6 @@ import org.springframework.stereotype.Component;
 @Component
 @ConditionalOnConsole
 public final class QueuePreviewer {
-
-    /** Nobody should wait long to pause a queue. PostgreSQL counts this many in less than a second. */
-    private static final long MAX_COUNTED = 1_000_000;
 
     private final QueueCatalog catalog;
     private final AgeCountService ages;
@@ -141,7 +140,9 @@ public final class QueuePreviewer {
         long younger = stored.messages() - stored.older();
         String age = Effect.words(period);
         if (stored.older() > 0) {
-            String template = "# in the %s {is|are} older than %s, and will be deleted at once.";
+            // A hidden message that has expired is deleted only when it would have become visible
+            String template = "# in the %s {is|are} older than %s, and will "
+                    + (holder.equals("queue") ? "expire" : "be deleted") + " at once.";
             preview.warnings.add(
                     Effect.of(setting + "Now", stored.older(), stored.isComplete(), template, holder, age));
         }

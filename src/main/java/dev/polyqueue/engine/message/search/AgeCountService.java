@@ -12,6 +12,9 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
 public class AgeCountService {
 
+    /** Nobody should wait long to pause a queue. PostgreSQL counts this many in less than a second. */
+    public static final long MAX_COUNTED = 1_000_000;
+
     private final AgeCountRepository repository;
 
     AgeCountService(AgeCountRepository repository) {
