@@ -2,6 +2,7 @@ package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.message.Receive;
@@ -14,6 +15,7 @@ import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ class ShardHoldIT {
     @ParameterizedTest
     @ValueSource(strings = {"queueId", "topicId", "targetQueueId"})
     void eachTransactionHoldsEachShardOnceBeforeItsFirstRead(String key) {
+        assumeFalse(PostgresChoice.isCitus(), "The coordinator doesn't count a worker's scans");
         Supplier<List<Long>> holdsSeenByReads = () -> {
             long before = holds();
             return Stream.of(1L, 1L, 2L, 1L)

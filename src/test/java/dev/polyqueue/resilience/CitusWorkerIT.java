@@ -10,6 +10,7 @@ import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.message.store.StatementWriter;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
@@ -177,8 +178,9 @@ class CitusWorkerIT {
                     .mapToObj(affinity::nodeOf)
                     .toList();
 
-            Map<Long, String> placements =
-                    direct.server().bean(CitusRepository.class).workersById();
+            Map<Long, String> placements = direct.server()
+                    .bean(TransactionRunner.class)
+                    .call(direct.server().bean(CitusRepository.class)::workersById);
             assertThat(LongStream.range(NodeAffinity.MIN_PROBE_ID, 0).filter(id -> nodes.contains(placements.get(id))))
                     .isNotEmpty()
                     .allMatch(id -> nodes.get(chosen.get((int) (id - NodeAffinity.MIN_PROBE_ID)))

@@ -77,8 +77,7 @@ class EraseIT {
                 .queryForList("SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()", String.class)
                 .stream()
                 .filter(table -> Boolean.TRUE.equals(jdbc.queryForObject(
-                        "SELECT EXISTS (SELECT FROM " + table
-                                + " AS t WHERE strpos(t::text, ?) + strpos(t::text, ?) > 0)",
+                        "SELECT count(*) > 0 FROM " + table + " AS t WHERE strpos(t::text, ?) + strpos(t::text, ?) > 0",
                         Boolean.class,
                         text,
                         hex)))
