@@ -2,6 +2,7 @@ package dev.polyqueue.security;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
 import dev.polyqueue.platform.condition.Condition;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,6 +40,9 @@ public final class ConditionRedactor {
             "finishedAfter",
             "finishedBefore");
 
+    /** Tasks and selections store their conditions, and any viewer can make one. */
+    public static final int MAX_CHARS = 32_000;
+
     private static final String SECRET = "conditions";
     private static final int SECRET_BYTES = 32;
 
@@ -54,7 +58,11 @@ public final class ConditionRedactor {
         this.secrets = secrets;
     }
 
-    /** Returns a search's parameters as they may be logged or stored. */
+    /**
+     * Returns a search's parameters as they may be logged or stored.
+     *
+     * @throws InvalidRequestException if they would be too long for that
+     */
     public Map<String, String> redact(Map<String, String> parameters) {
         Supplier<byte[]> secret = SingletonSupplier.of(
                 () -> secrets.getOrCreate(SECRET, KeyGenerators.secureRandom(SECRET_BYTES)::generateKey));
@@ -68,6 +76,14 @@ public final class ConditionRedactor {
                     ? typed.name() + typed.operator() + digest(secret.get(), typed.value())
                     : value;
         });
+        String except = redacted.remove("except");
+        if (redacted.toString().length() > MAX_CHARS) {
+            throw new InvalidRequestException(
+                    "The conditions must not be longer than " + MAX_CHARS + " characters in all");
+        }
+        if (except != null) { // a task may leave out thousands of messages
+            redacted.put("except", except.length() > MAX_CHARS ? digest(secret.get(), except) : except);
+        }
         return redacted;
     }
 

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -128,6 +129,36 @@ class ConditionsIT {
         assertThat(client.change("GET", "/orders/export?bodyContains=%20", "").body())
                 .hasLineCount(1)
                 .contains("note");
+    }
+
+    @Test
+    void aTaskStoresOnlyBoundedConditions() {
+        client.send(client.createQueue("orders"), "a");
+        String preview = "{'action': 'delete', 'filter': {'%s': '%s'}}";
+        String ids = String.join(
+                ",",
+                Collections.nCopies(
+                        1_000, client.listed("id", "/orders/messages").getFirst()));
+
+        assertThat(client.change("POST", "/orders/previews/tasks", preview.formatted("source", "x".repeat(40_000)))
+                        .body())
+                .contains("must not be longer than 32000 characters");
+        assertThat(List.of(
+                        client.change("POST", "/orders/previews/tasks", preview.formatted("except", ids)),
+                        client.change(
+                                "POST",
+                                "/orders/previews/tasks",
+                                preview.formatted("attribute.error", "x".repeat(40_000)))))
+                .allSatisfy(answer -> assertThat(answer.body()).contains("question"));
+        assertThat(TestServer.shared()
+                        .database()
+                        .jdbc()
+                        .queryForList(
+                                "SELECT length(task::text) FROM bulk_task AS task WHERE account = ?",
+                                Integer.class,
+                                client.account))
+                .hasSize(2)
+                .allMatch(length -> length < 5_000);
     }
 
     @Test

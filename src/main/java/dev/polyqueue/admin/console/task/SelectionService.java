@@ -35,9 +35,6 @@ public class SelectionService {
 
     private static final Set<String> WITH_SELECTED = Set.of("api", "account", "region", "group", "except");
 
-    /** A selection stores its filters, and any viewer can make one. */
-    private static final int MAX_FILTER_CHARS = 32_000;
-
     private final QueueCatalog catalog;
     private final BulkTaskService tasks;
     private final TaskMessageSelector selector;
@@ -77,9 +74,9 @@ public class SelectionService {
     }
 
     static void checkLength(Map<String, String> filters) {
-        if (filters.toString().length() > MAX_FILTER_CHARS) {
-            throw new InvalidRequestException(
-                    "A selection's filters must not be longer than " + MAX_FILTER_CHARS + " characters in all");
+        if (filters.toString().length() > ConditionRedactor.MAX_CHARS) {
+            throw new InvalidRequestException("A selection's filters must not be longer than "
+                    + ConditionRedactor.MAX_CHARS + " characters in all");
         }
     }
 
