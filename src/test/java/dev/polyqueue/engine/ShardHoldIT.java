@@ -16,6 +16,7 @@ import dev.polyqueue.engine.time.ClockGuard;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.testing.PostgresChoice;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ class ShardHoldIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"queueId", "topicId", "targetQueueId"})
+    @Slow
     void eachTransactionHoldsEachShardOnceBeforeItsFirstRead(String key) {
         assumeFalse(PostgresChoice.isCitus(), "The coordinator doesn't count a worker's scans");
         Supplier<List<Long>> holdsSeenByReads = () -> {
