@@ -54,7 +54,11 @@ class MetricsDocumentedIT {
                     lambda: {functions: [{name: billing, region: %2$s, endpoint: "%1$s", triggers: [{queue: orders}]}]}
                     """.formatted(endpoint.url(), Sns.REGION));
             aws.sqs.sendMessage(request -> request.queueUrl(aws.url("orders")).messageBody("Hello"));
-            List<String> last = List.of("polyqueue_mapping_messages_total", "polyqueue_consumer_group_messages");
+            // None implies another, because an earlier test's series can linger for a second
+            List<String> last = List.of(
+                    "polyqueue_mapping_messages_total",
+                    "polyqueue_function_invocations_seconds_count",
+                    "polyqueue_consumer_group_messages");
             return await().until(
                             () -> Scrape.of(requests.server()),
                             found -> found.names().containsAll(last));
