@@ -38,10 +38,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The transaction in which messages are sent, settled and claimed. */
 @Service
@@ -144,9 +147,11 @@ class MessageBatchService {
             disk.require(sends.stream().mapToLong(SendJob::bytes).sum());
         }
         // A time from a clock that another server has reset would hide the message
-        clockGuard.hold(account -> Stream.concat(
-                        queues(sends).stream(), settles.stream().map(SettleJob::queue))
-                .anyMatch(queue -> queue.account().equals(account)));
+        Supplier<Set<String>> accounts = SingletonSupplier.of( // lazy, because most servers have no moved clock
+                () -> Stream.concat(queues(sends).stream(), settles.stream().map(SettleJob::queue))
+                        .map(Queue::account)
+                        .collect(Collectors.toSet()));
+        clockGuard.hold(account -> accounts.get().contains(account));
         List<SendJob> accepted = writeJointly(sends);
         Collection<Queue> queues = queues(accepted);
         List<RoutedMessage> messages = messages(accepted);
