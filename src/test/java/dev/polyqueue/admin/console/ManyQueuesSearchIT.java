@@ -31,7 +31,7 @@ class ManyQueuesSearchIT {
     }
 
     @Test
-    void searchesSeeAQueueThatAnotherServerHasJustCreated() {
+    void searchesAndASmallAccountsListsSeeAQueueThatAnotherServerHasJustCreated() {
         crowd.declare(IntStream.range(0, 2_000)
                 .mapToObj(number -> "{name: q" + number + "}")
                 .collect(Collectors.joining(", ", "sqs: {queues: [", "]}")));
@@ -40,5 +40,12 @@ class ManyQueuesSearchIT {
 
         first.send(first.createQueue("newer"), "needle");
         assertThat(readFromSecond("/search?search=needle&")).contains("older", "newer");
+
+        first.createQueue("newest");
+        assertThat(readFromSecond("/diagram?")).contains("newest");
+        assertThat(readFromSecond("/queues?")).contains("newest");
+
+        first.createDeadLetters("orders", "failed");
+        assertThat(readFromSecond("/queues/failed?")).contains("\"sources\":[\"orders\"]");
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -55,7 +56,6 @@ public final class QueueCatalog {
     private final ClockRegistry clocks;
     private final ConditionRedactor redactor;
     private List<Entry> entries = List.of();
-    private volatile Map<QueueKey, List<String>> sources = Map.of();
     private long changeNumber = Long.MIN_VALUE;
     private long readAgainAt = System.nanoTime();
 
@@ -71,7 +71,7 @@ public final class QueueCatalog {
         long start = System.nanoTime();
         long number = queues.changeNumber();
         if (number != changeNumber) {
-            entries = read();
+            entries = entries(queues.outlines(null));
             changeNumber = number;
             long end = System.nanoTime();
             readAgainAt = entries.size() < MANY_QUEUES ? end : READ_PACING.nextRunAt(start, end);
@@ -84,7 +84,27 @@ public final class QueueCatalog {
      * 5 % of the time.
      */
     public synchronized List<Entry> paced() {
-        return System.nanoTime() - readAgainAt >= 0 ? all() : entries;
+        return canLag() ? entries : all();
+    }
+
+    /** Like {@link #paced()} for some accounts. It lags only if these accounts themselves have thousands of queues. */
+    public synchronized List<Entry> paced(AccountFilter accounts) {
+        boolean canLag = canLag();
+        List<Entry> known = (canLag ? entries : all())
+                .stream()
+                        .filter(entry -> accounts.includes(entry.queue().account()))
+                        .toList();
+        Set<String> names = accounts.names();
+        if (!canLag || names == null || known.size() >= MANY_QUEUES) {
+            return known;
+        }
+        return entries(names.stream()
+                .flatMap(account -> queues.outlines(account).stream())
+                .toList());
+    }
+
+    private boolean canLag() {
+        return System.nanoTime() - readAgainAt < 0;
     }
 
     /** Suspends the pacing, so that the next call of {@link #paced} sees every change. */
@@ -92,8 +112,7 @@ public final class QueueCatalog {
         readAgainAt = System.nanoTime();
     }
 
-    private List<Entry> read() {
-        List<Queue> all = queues.outlines(null);
+    private List<Entry> entries(List<Queue> all) {
         Map<QueueKey, List<String>> users = new HashMap<>();
         for (Queue queue : all) {
             Redrive redrive = queue.settings().redrive();
@@ -103,12 +122,9 @@ public final class QueueCatalog {
             }
         }
         users.values().forEach(Collections::sort);
-        sources = users;
-        return all.stream().map(this::entry).toList();
-    }
-
-    private Entry entry(Queue queue) {
-        return new Entry(queue, apis.queueName(queue), sources.getOrDefault(queue.key(), List.of()));
+        return all.stream()
+                .map(queue -> new Entry(queue, apis.queueName(queue), users.getOrDefault(queue.key(), List.of())))
+                .toList();
     }
 
     /**
@@ -178,8 +194,21 @@ public final class QueueCatalog {
 
     /** Returns the entry of a queue, with the {@link #paced} list of the queues whose dead letters it gets. */
     public Entry currentEntry(Queue queue) {
-        paced();
-        return entry(queue);
+        return new Entry(
+                queue, apis.queueName(queue), sources(queue, paced(new AccountFilter(Set.of(queue.account())))));
+    }
+
+    /** The names of the queues whose dead letters a queue gets. It never lags, because actions depend on it. */
+    public List<String> sources(Queue queue) {
+        return sources(queue, entries(queues.outlines(queue.account())));
+    }
+
+    private static List<String> sources(Queue queue, List<Entry> entries) {
+        return entries.stream()
+                .filter(entry -> entry.queue().key().equals(queue.key()))
+                .findFirst()
+                .map(Entry::sources)
+                .orElse(List.of());
     }
 
     /**
@@ -259,6 +288,11 @@ public final class QueueCatalog {
         Map<String, String> parameters = new HashMap<>(filter);
         parameters.put("group", shownName(queue, group));
         return AuditLog.origin(caller, queue.key(), apis.queueName(queue), redactor.redact(parameters));
+    }
+
+    /** The name that the screens show for a queue. */
+    public String name(Queue queue) {
+        return apis.queueName(queue);
     }
 
     /** The name that the screens show for a consumer group or dead-letter group. */

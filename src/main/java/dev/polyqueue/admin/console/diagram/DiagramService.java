@@ -86,8 +86,7 @@ class DiagramService {
         AccountFilter accounts = AccountFilter.of(account, apis);
         limit.checkTopicsLoadable(accounts.names()); // the edges keep all filters
         Map<Long, Depth> depths = counts.latest();
-        Stream<Entry> shown = catalog.paced().stream()
-                .filter(entry -> accounts.includes(entry.queue().account()));
+        Stream<Entry> shown = catalog.paced(accounts).stream();
         DiagramGraph graph = new DiagramGraph(new QueueLookup(queues));
         Collection<Entry> entries =
                 counts.sorted(shown, QueueOrder.WORST, depths).values();

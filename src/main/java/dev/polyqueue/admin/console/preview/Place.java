@@ -19,7 +19,7 @@ record Place(String queue, String group, boolean archived, String name) {
     static Place of(QueueCatalog catalog, Queue queue, ConsumerGroup group, boolean archived) {
         String name = group.isDeadLetterGroup() || queue.consumerGroups().size() > 1
                 ? catalog.shownName(queue, group)
-                : catalog.currentEntry(queue).name();
+                : catalog.name(queue);
         return new Place(queue.key().name(), group.name(), archived, name);
     }
 

@@ -214,11 +214,7 @@ public final class QueuePreviewer {
             preview.warnings.add(Effect.of("archive", archived, "It also deletes the archive, with #."));
         }
         if (group == null) {
-            addUsers(
-                    preview,
-                    "sources",
-                    "It is the dead-letter queue of ",
-                    catalog.currentEntry(queue).sources());
+            addUsers(preview, "sources", "It is the dead-letter queue of ", catalog.sources(queue));
             addUsers(preview, "triggers", "It triggers ", triggers(queue));
         }
         return preview.build("Delete " + (group == null ? name(queue) : place(queue, group)) + "?", lost + archived);
@@ -254,7 +250,7 @@ public final class QueuePreviewer {
     }
 
     private String name(Queue queue) {
-        return catalog.currentEntry(queue).name();
+        return catalog.name(queue);
     }
 
     private Place place(Queue queue, ConsumerGroup group) {

@@ -112,11 +112,10 @@ class ConsoleQueueService {
         AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
         NavigableMap<Position, Entry> all = counts.sorted(
-                catalog.paced().stream()
+                catalog.paced(accounts).stream()
                         .filter(entry -> entry.isNamedLike(search))
                         .filter(entry -> api == null
                                 || api.provider() == entry.queue().key().provider())
-                        .filter(entry -> accounts.includes(entry.queue().account()))
                         .filter(entry -> empty || !isEmpty(entry.queue(), depths)),
                 sort,
                 depths);
@@ -296,15 +295,14 @@ class ConsoleQueueService {
 
     RedriveView startRedrive(QueueReference reference, String caller) {
         Queue queue = catalog.findToChange(reference);
-        Entry entry = catalog.currentEntry(queue);
-        if (entry.sources().isEmpty()) {
-            throw new InvalidRequestException(entry.name() + " is not the dead-letter queue of any queue");
+        String name = catalog.name(queue);
+        if (catalog.sources(queue).isEmpty()) {
+            throw new InvalidRequestException(name + " is not the dead-letter queue of any queue");
         }
         long toMove = messages.counts(queue, queue.primary()).visible();
         return redrives.start(queue, null, null, toMove, catalog.origin(caller, queue, queue.primary(), Map.of()))
                 .map(RedriveView::of)
-                .orElseThrow(
-                        () -> InvalidRequestException.conflict("A redrive of " + entry.name() + " is already running"));
+                .orElseThrow(() -> InvalidRequestException.conflict("A redrive of " + name + " is already running"));
     }
 
     void stopRedrive(QueueReference reference) {

@@ -5,10 +5,13 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.PlainQueue;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,17 @@ class QueueCatalogTest {
 
         assertThat(catalog.paced()).hasSize(2_000);
         assertThat(catalog.all()).hasSize(2_001);
+    }
+
+    @Test
+    void anAccountsListLagsOnlyIfItHasThousandsOfQueuesItself() {
+        Queue queue = PlainQueue.of(1, "orders");
+        when(queues.outlines("small")).thenReturn(List.of(queue));
+        readAndThenCreateOne(2_000);
+
+        assertThat(catalog.paced(new AccountFilter(Set.of("small")))).hasSize(1);
+        assertThat(catalog.paced(new AccountFilter(Set.of(queue.account())))).hasSize(2_000);
+        assertThat(catalog.paced(new AccountFilter(null))).hasSize(2_000);
     }
 
     @Test
