@@ -914,6 +914,14 @@ paths:
       summary: Creates an account
       description: "The account starts with the queues that the server's queue files declare for the default accounts, plus those in the request body. It is deleted after an hour without requests to the test tools or to an API."
       operationId: createAccount
+      parameters:
+      - name: brief
+        in: query
+        description: "Leaves the lists of queues and topics empty, which is quicker. `getAddress` looks one up"
+        required: false
+        schema:
+          type: boolean
+          default: false
       requestBody:
         content:
           application/json:
@@ -1017,6 +1025,62 @@ paths:
           description: No Content
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/address:
+    get:
+      tags:
+      - Accounts
+      summary: "Gets the address of one queue, consumer group or topic"
+      description: A name takes precedence over a logical ID. The request is refused unless exactly one resource matches.
+      operationId: getAddress
+      parameters:
+      - name: sqsQueue
+        in: query
+        description: "The name or logical ID of an SQS queue, to get its URL"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+        example: orders
+      - name: ociQueue
+        in: query
+        description: "The display name of an OCI queue, to get its OCID"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: consumerGroup
+        in: query
+        description: "With `ociQueue`, a group's display name or `primary`, to get the group's OCID"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: topic
+        in: query
+        description: "The name or logical ID of an SNS or MNS topic, to get its ARN"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: account
+        in: query
+        description: "The account to use: 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000003"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Address"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/accounts/{account}/oci-config:
     get:
       tags:
@@ -1041,6 +1105,84 @@ paths:
                 $ref: "#/components/schemas/OciConfig"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/teardown:
+    post:
+      tags:
+      - Accounts
+      summary: Lets consumers stop promptly
+      description: |-
+        Call this before you stop a consumer. The account's waiting long polls on this server return empty after 100 ms. A later one returns empty once no message has been on its way to it for 200 ms, or for 5 seconds if its queue was not long-polled since the last reset. These polls are not listed among the requests, and triggers are not affected.
+
+        The teardown lasts until you finish the test, reset or delete the account, or call `endTeardown`, but at most five minutes.
+      operationId: beginTeardown
+      parameters:
+      - name: account
+        in: query
+        description: "The account to use: 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000001"
+      responses:
+        "204":
+          description: No Content
+    delete:
+      tags:
+      - Accounts
+      summary: Lets long polls wait in full again
+      description: Use this to end a teardown without resetting the account.
+      operationId: endTeardown
+      parameters:
+      - name: account
+        in: query
+        description: "The account to use: 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000001"
+      responses:
+        "204":
+          description: No Content
+  /_polyqueue/finish:
+    post:
+      tags:
+      - Accounts
+      summary: Finishes a test with one request
+      description: "Does the work of `verifyFaults`, `listWarnings`, and then `resetAccount` or `deleteAccount`. A failed verification is part of the result, and the account is cleaned up anyway."
+      operationId: finishTest
+      parameters:
+      - name: verify
+        in: query
+        description: False if the test has already failed
+        required: false
+        schema:
+          type: boolean
+          default: true
+      - name: delete
+        in: query
+        description: Whether to delete the account instead of resetting it
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - name: wait
+        in: query
+        description: "How long a reset waits for in-flight messages, such as `5s` or `200ms`"
+        required: false
+        schema:
+          type: string
+          default: 3s
+      - name: account
+        in: query
+        description: "The account to use: 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000001"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TestResult"
   /_polyqueue/reset:
     post:
       tags:
@@ -1230,6 +1372,14 @@ components:
       - tenancyId
       - topics
       - warnings
+    Address:
+      type: object
+      properties:
+        address:
+          type: string
+          description: "A URL, an OCID or an ARN"
+      required:
+      - address
     Advance:
       type: object
       properties:
@@ -1853,6 +2003,24 @@ components:
       - frozen
       - now
       - offset
+    TestResult:
+      type: object
+      properties:
+        failure:
+          type: string
+          description: "Why the test must fail, as `verifyFaults` would explain it; absent if it need not"
+        warnings:
+          type: array
+          description: As from `listWarnings`
+          items:
+            type: string
+        inFlight:
+          type: integer
+          format: int64
+          description: As from `resetAccount`; 0 if the account was deleted
+      required:
+      - inFlight
+      - warnings
     TriggerRequest:
       type: object
       description: "A handler and its event source mapping. The capitalized fields have the same meanings, ranges and defaults as in Lambda's CreateEventSourceMapping."
@@ -1942,8 +2110,12 @@ x-operation-order:
 - createAccount
 - declareQueues
 - getAccount
+- getAddress
 - getOciConfig
 - deleteAccount
+- beginTeardown
+- endTeardown
+- finishTest
 - resetAccount
 - getReport
 - listWarnings

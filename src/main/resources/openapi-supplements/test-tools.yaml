@@ -163,12 +163,21 @@ operations:
   getAccount:
     parameters: {account: {example: '100000000002'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  getAddress:
+    parameters: {account: {example: '100000000003'}, sqsQueue: {example: orders}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   getOciConfig:
     parameters: {account: {example: '100000000002'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   deleteAccount:
     parameters: {account: {example: '100000000002'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  beginTeardown:
+    parameters: {account: {example: '100000000001'}}
+  endTeardown:
+    parameters: {account: {example: '100000000001'}}
+  finishTest:
+    parameters: {account: {example: '100000000001'}}
   resetAccount:
     parameters: {account: {example: '100000000001'}}
   getReport: {}

@@ -50,6 +50,8 @@ class AccessBypassIT {
             "GET /_polyqueue/events?account=000000000000",
             "GET /_polyqueue/faults?account=000000000000",
             "GET /_polyqueue/warnings?account=000000000000",
+            "POST /_polyqueue/teardown?account=000000000000",
+            "POST /_polyqueue/finish?account=000000000000",
             "POST /_polyqueue/reset?account=000000000000");
 
     private static final List<String> CHANGES_BY_TESTS = List.of(

@@ -43,6 +43,11 @@ final class AdminStory extends Story {
                         find(ApiDocument.TEST_TOOLS, "declareQueues"),
                         "{\"queues\": \"Resources: {Billing: {Type: AWS::Lambda::Function}}\"}",
                         text -> text.replace("100000000002", "100000000003"));
+            case "getAddress" ->
+                caller.send(
+                        find(ApiDocument.TEST_TOOLS, "declareQueues"),
+                        "{\"queues\": \"sqs: {queues: [{name: orders}]}\"}",
+                        text -> text.replace("100000000002", "100000000003"));
             case "attachTrigger" -> {
                 send("CreateQueue", "triggering");
                 know("http://127.0.0.1:8080/invocations", HANDLER.get().url());

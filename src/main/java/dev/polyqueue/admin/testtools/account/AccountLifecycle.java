@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 /** Creates, resets and deletes test accounts. */
 @Component
 @ConditionalOnTestTools
-final class AccountLifecycle {
+public final class AccountLifecycle {
 
     private static final long FIRST_NUMBER = 100_000_000_000L;
 
@@ -44,6 +44,7 @@ final class AccountLifecycle {
     private final Invoker invoker;
     private final FunctionDelivery topicInvocations;
     private final RequestJournal journal;
+    private final TeardownRegistry teardowns;
     private final List<AccountState> states;
     private final DatabaseBulkhead database;
 
@@ -60,6 +61,7 @@ final class AccountLifecycle {
             Invoker invoker,
             FunctionDelivery topicInvocations,
             RequestJournal journal,
+            TeardownRegistry teardowns,
             List<AccountState> states,
             DatabaseBulkhead database) {
         this.store = store;
@@ -74,6 +76,7 @@ final class AccountLifecycle {
         this.invoker = invoker;
         this.topicInvocations = topicInvocations;
         this.journal = journal;
+        this.teardowns = teardowns;
         this.states = states;
         this.database = database;
     }
@@ -102,7 +105,8 @@ final class AccountLifecycle {
      *
      * @return the number of messages still in flight when the wait ended
      */
-    long reset(Set<String> accounts, Duration wait) {
+    public long reset(Set<String> accounts, Duration wait) {
+        teardowns.end(accounts);
         return receivers.whilePaused(accounts, () -> {
             faults.reset(accounts); // first, so that consumers can delete their messages
             database.run(() -> accounts.forEach(store::discardPushes));
@@ -115,8 +119,9 @@ final class AccountLifecycle {
     }
 
     /** Deletes everything in the accounts. Queues that the server's queue files declare in them are created again. */
-    void delete(TestAccounts accounts) {
+    public void delete(TestAccounts accounts) {
         Set<String> names = accounts.names();
+        teardowns.end(names);
         Runnable remove = () -> {
             names.forEach(store::delete);
             provisioner.forget(accounts);

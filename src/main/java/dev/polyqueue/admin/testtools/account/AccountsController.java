@@ -1,30 +1,25 @@
 package dev.polyqueue.admin.testtools.account;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.account.AccountLifecycle.Declared;
+import dev.polyqueue.admin.testtools.account.ResourceFinder.AccountQueue;
+import dev.polyqueue.admin.testtools.account.ResourceFinder.AccountTopic;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
-import dev.polyqueue.api.TopicAdminAdapter;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.TestAccountService;
-import dev.polyqueue.engine.topic.Topic;
-import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.text.TextFile;
 import dev.polyqueue.platform.text.TextFile.NotUnicodeException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
-import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.Upload;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,13 +28,13 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.function.SingletonSupplier;
@@ -70,15 +65,12 @@ class AccountsController {
     /** The server ignores a client's region, but the SDKs warn of one that they do not know. */
     private static final String OCI_REGION = "us-ashburn-1";
 
-    private static final int MAX_TOPICS = 10_000;
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12}");
 
     private final AccountLifecycle lifecycle;
     private final AccountProvisioner provisioner;
     private final TestAccountService store;
-    private final QueueService queues;
-    private final TopicService topics;
-    private final List<TopicAdminAdapter> topicApis;
+    private final ResourceFinder finder;
     private final ApiRegistry apis;
     private final AccountUsageTracker usageTracker;
     private final DatabaseBulkhead database;
@@ -90,18 +82,14 @@ class AccountsController {
             AccountLifecycle lifecycle,
             AccountProvisioner provisioner,
             TestAccountService store,
-            QueueService queues,
-            TopicService topics,
-            List<TopicAdminAdapter> topicApis,
+            ResourceFinder finder,
             ApiRegistry apis,
             AccountUsageTracker usageTracker,
             DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
         this.provisioner = provisioner;
         this.store = store;
-        this.queues = queues;
-        this.topics = topics;
-        this.topicApis = topicApis;
+        this.finder = finder;
         this.apis = apis;
         this.usageTracker = usageTracker;
         this.database = database;
@@ -158,46 +146,15 @@ class AccountsController {
             List<String> warnings) {}
 
     /**
-     * A topic in an account.
-     *
-     * @param api {@code SNS} or {@code MNS}
-     * @param logicalIds as for a queue
-     */
-    record AccountTopic(String api, String name, String arn, List<String> logicalIds) {}
-
-    /**
-     * A queue in an account.
-     *
-     * @param api {@code SQS}, {@code OCI} or {@code MNS}
-     * @param url only for SQS
-     * @param id the OCID, only for OCI Queue
-     * @param logicalIds its logical ID in a template, with and without the CDK's hash and the stack's name
-     * @param consumerGroups only for an OCI queue that has consumer groups
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record AccountQueue(
-            String api,
-            String name,
-            @Nullable String url,
-            @Nullable String id,
-            List<String> logicalIds,
-            @Nullable List<AccountConsumerGroup> consumerGroups) {}
-
-    /**
-     * A consumer group in an OCI queue.
-     *
-     * @param name the display name
-     * @param id the OCID. The primary group has the same OCID as its queue
-     */
-    record AccountConsumerGroup(String name, String id) {}
-
-    /**
      * What a client needs to write an OCI configuration file.
      *
      * @param profile the entries of the file's {@code DEFAULT} profile, except for {@code key_file}
      * @param privateKey the contents of the key file, in PEM format
      */
     record OciConfig(Map<String, String> profile, String privateKey) {}
+
+    /** @param address a URL, an OCID or an ARN */
+    record Address(String address) {}
 
     /** @param inFlight the number of messages still in flight when the wait ended. They were removed too */
     record Reset(long inFlight) {}
@@ -206,13 +163,22 @@ class AccountsController {
      * Creates an account. The account starts with the queues that the server's queue files declare for the default
      * accounts, plus those in the request body. It is deleted after an hour without requests to the test tools or to
      * an API.
+     *
+     * @param brief leaves the lists of queues and topics empty, which is quicker. {@code getAddress} looks one up
      */
     @PostMapping("/accounts")
     @ResponseStatus(HttpStatus.CREATED)
     Callable<AccountView> createAccount(
-            @RequestBody(required = false) @Valid @Nullable QueueDeclaration body, HttpServletRequest request) {
+            @RequestBody(required = false) @Valid @Nullable QueueDeclaration body,
+            @RequestParam(defaultValue = "false") boolean brief,
+            HttpServletRequest request) {
         ApiRequest wire = wire(request);
-        return () -> view(lifecycle.create(queueFile(body)), wire);
+        return () -> {
+            Declared created = lifecycle.create(queueFile(body));
+            return brief
+                    ? view(created, database.call(() -> finder.queues(created.accounts())), List.of(), List.of())
+                    : view(created, wire);
+        };
     }
 
     /**
@@ -242,6 +208,36 @@ class AccountsController {
         TestAccounts accounts = named(account);
         ApiRequest wire = wire(request);
         return () -> view(new Declared(accounts, List.of()), wire);
+    }
+
+    /**
+     * Gets the address of one queue, consumer group or topic. A name takes precedence over a logical ID. The request
+     * is refused unless exactly one resource matches.
+     *
+     * @param sqsQueue the name or logical ID of an SQS queue, to get its URL
+     * @param ociQueue the display name of an OCI queue, to get its OCID
+     * @param consumerGroup with {@code ociQueue}, a group's display name or {@code primary}, to get the group's OCID
+     * @param topic the name or logical ID of an SNS or MNS topic, to get its ARN
+     */
+    @GetMapping("/address")
+    Callable<Address> getAddress(
+            TestAccounts accounts,
+            @RequestParam(required = false) @Nullable String sqsQueue,
+            @RequestParam(required = false) @Nullable String ociQueue,
+            @RequestParam(required = false) @Nullable String consumerGroup,
+            @RequestParam(required = false) @Nullable String topic,
+            HttpServletRequest request) {
+        if (Stream.of(sqsQueue, ociQueue, topic).filter(Objects::nonNull).count() != 1
+                || consumerGroup != null && ociQueue == null) {
+            throw new InvalidRequestException(
+                    "Specify exactly one of sqsQueue, ociQueue and topic, and consumerGroup only with ociQueue");
+        }
+        ApiRequest wire = wire(request);
+        return () -> new Address(database.call(() -> sqsQueue != null
+                ? finder.queueUrl(accounts, sqsQueue, wire)
+                : ociQueue != null
+                        ? finder.ocid(accounts, ociQueue, consumerGroup, wire)
+                        : finder.topicArn(accounts, Objects.requireNonNull(topic))));
     }
 
     /**
@@ -308,78 +304,36 @@ class AccountsController {
     }
 
     private AccountView view(Declared declared, ApiRequest request) {
-        return database.call(() -> store.read(() -> read(declared.accounts(), declared.templates(), request)));
+        TestAccounts accounts = declared.accounts();
+        return database.call(() -> store.read(() -> {
+            List<TemplateResource> resources = provisioner.templateResources(accounts.names());
+            List<Queue> existing = finder.queues(accounts);
+            List<AccountQueue> queues = existing.stream()
+                    .map(queue -> finder.view(queue, resources, request))
+                    .toList();
+            return view(declared, existing, queues, finder.topics(accounts, resources));
+        }));
     }
 
-    private AccountView read(TestAccounts accounts, List<Converted> templates, ApiRequest request) {
-        List<TemplateResource> resources = provisioner.templateResources(accounts.names());
-        String key = accessKey(accounts);
-        List<Queue> existing = accounts.names().stream()
-                .flatMap(account -> queues.outlines(account).stream())
-                .sorted(Comparator.comparingLong(Queue::id))
-                .toList();
-        List<AccountQueue> all = existing.stream()
-                .map(queue -> new AccountQueue(
-                        queue.key().provider().queueApi().name(),
-                        apis.queueName(queue),
-                        apis.of(queue).queueUrl(queue, request),
-                        apis.of(queue).queueId(queue),
-                        logicalIds(
-                                resources,
-                                Kind.QUEUE,
-                                queue.key().provider(),
-                                queue.key().name()),
-                        consumerGroups(queue)))
-                .toList();
+    private AccountView view(
+            Declared declared, List<Queue> existing, List<AccountQueue> queues, List<AccountTopic> topics) {
+        String key = accessKey(declared.accounts());
         return new AccountView(
-                accounts.name(),
+                declared.accounts().name(),
                 region(existing),
                 key,
                 ANY,
                 Tenancies.named(key),
-                all,
-                topics.search(accounts.names(), "", MAX_TOPICS).stream()
-                        .map(topic -> view(topic, resources))
-                        .toList(),
-                templates.stream().map(Converted::summary).toList(),
-                templates.stream().flatMap(each -> each.warnings().stream()).toList());
-    }
-
-    private AccountTopic view(Topic topic, List<TemplateResource> resources) {
-        Provider provider = topic.key().provider();
-        TopicAdminAdapter api = topicApis.stream()
-                .filter(each -> each.api() == provider.topicApi())
-                .findFirst()
-                .orElseThrow();
-        String name = topic.key().name();
-        return new AccountTopic(
-                api.api().name(), name, api.arn(topic), logicalIds(resources, Kind.TOPIC, provider, name));
-    }
-
-    private static List<String> logicalIds(
-            List<TemplateResource> resources, Kind kind, Provider provider, String name) {
-        return resources.stream()
-                .filter(resource -> provider == Provider.AWS
-                        && resource.kind() == kind
-                        && resource.name().equals(name))
-                .flatMap(resource -> resource.aliases().stream())
-                .distinct()
-                .toList();
+                queues,
+                topics,
+                declared.templates().stream().map(Converted::summary).toList(),
+                declared.templates().stream()
+                        .flatMap(each -> each.warnings().stream())
+                        .toList());
     }
 
     private static String accessKey(TestAccounts accounts) {
         return accounts.isDefault() ? ANY : accounts.name();
-    }
-
-    private @Nullable List<AccountConsumerGroup> consumerGroups(Queue queue) {
-        if (!(apis.of(queue) instanceof ConsumerGroupActions api)) {
-            return null;
-        }
-        List<AccountConsumerGroup> groups = api.sortedGroups(queue).stream()
-                .filter(group -> api.isListed(queue, group))
-                .map(group -> new AccountConsumerGroup(api.groupName(queue, group), api.groupId(queue, group)))
-                .toList();
-        return groups.isEmpty() ? null : groups;
     }
 
     private String region(List<Queue> existing) {

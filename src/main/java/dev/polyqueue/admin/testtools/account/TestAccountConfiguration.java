@@ -2,6 +2,9 @@ package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.PollHistory;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
@@ -12,6 +15,7 @@ import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
+import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
@@ -29,7 +33,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Resolves the accounts of requests, and sets up the account clocks. */
+/** Resolves the accounts of requests, and sets up their clocks and teardowns. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class TestAccountConfiguration {
@@ -85,6 +89,25 @@ class TestAccountConfiguration {
                         testToolsPool.run(() -> clocks.returnUnused(unused)),
                         "Cannot return unused clocks to real time"),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
+    }
+
+    @Bean
+    TeardownRegistry teardownRegistry(
+            ReceiverRegistry receivers,
+            History history,
+            PollHistory polls,
+            RequestJournal journal,
+            ClockRegistry clocks,
+            AlarmScheduler alarms,
+            WorkerPool testToolsPool) {
+        return new TeardownRegistry(
+                receivers,
+                history,
+                polls,
+                journal,
+                clocks,
+                alarms,
+                sweep -> failures.watch(testToolsPool.run(sweep), "Cannot end the long polls of finished tests"));
     }
 
     /** Restores the saved clocks. Like all others, they return to real time after an hour without use. */

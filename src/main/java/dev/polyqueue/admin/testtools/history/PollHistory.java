@@ -8,9 +8,12 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Remembers which consumer groups a client or a trigger has polled on this server. An SQS or MNS queue is one consumer
@@ -22,6 +25,9 @@ public final class PollHistory implements MessageObserver, AccountState {
     /** An entry takes about 100 bytes. */
     private static final int MAX_GROUPS = 50_000;
 
+    /** How long a consumer may pause after an empty poll. Celery takes a second. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+
     /** Has the group's name, because a purge changes its ID. A queue's ID is never reused. */
     private record Group(String account, long queueId, String name) {
 
@@ -30,8 +36,14 @@ public final class PollHistory implements MessageObserver, AccountState {
         }
     }
 
-    private final Set<Group> sinceReset = boundedSet();
-    private final Set<Group> everByClients = boundedSet();
+    /** Says for each group whether a client's poll was a long one. */
+    private final Map<Group, Boolean> sinceReset =
+            bounded().<Group, Boolean>build().asMap();
+
+    private final Set<Group> everByClients =
+            Collections.newSetFromMap(bounded().<Group, Boolean>build().asMap());
+    private final Map<Group, Boolean> recentlyInterrupted =
+            bounded().expireAfterWrite(MAX_PAUSE).<Group, Boolean>build().asMap();
     private final Supplier<ReceiverRegistry> receivers;
 
     /** @param receivers not called before the first reset */
@@ -39,26 +51,47 @@ public final class PollHistory implements MessageObserver, AccountState {
         this.receivers = receivers;
     }
 
-    private static Set<Group> boundedSet() {
-        return Collections.newSetFromMap(Caffeine.newBuilder()
-                .executor(Runnable::run)
-                .maximumSize(MAX_GROUPS)
-                .<Group, Boolean>build()
-                .asMap());
+    private static Caffeine<Object, Object> bounded() {
+        return Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_GROUPS);
     }
 
     @Override
     public void polled(Receive request) {
         Group group = new Group(request.queue(), request.consumerGroup());
-        sinceReset.add(group);
-        if (!request.caller().isInternal()) {
+        boolean byClient = !request.caller().isInternal();
+        boolean isLong = byClient && request.waitMillis() > 0;
+        if (Boolean.FALSE.equals(sinceReset.putIfAbsent(group, isLong)) && isLong) {
+            sinceReset.put(group, true);
+        }
+        if (byClient) {
             everByClients.add(group);
         }
     }
 
+    /**
+     * Notes that a teardown has ended a long poll. Its consumer may outlive the test, and yet be pausing during the
+     * reset, so the group counts as polled until that consumer would be back.
+     */
+    public void interrupted(Receive request) {
+        recentlyInterrupted.put(new Group(request.queue(), request.consumerGroup()), true);
+    }
+
     /** Whether any of the source's consumer groups has been polled since the last reset, or during it. */
     public boolean hasBeenPolled(InQueue source) {
-        return containsAny(sinceReset, source);
+        return containsAny(sinceReset.keySet(), source) || containsAny(recentlyInterrupted.keySet(), source);
+    }
+
+    /** The {@linkplain #key keys} of the account's consumer groups that a client has long-polled since the reset. */
+    public Set<Object> longPolled(String account) {
+        return sinceReset.entrySet().stream()
+                .filter(entry -> entry.getValue() && entry.getKey().account.equals(account))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Is equal for the polls of one consumer group. */
+    public static Object key(Receive request) {
+        return new Group(request.queue(), request.consumerGroup());
     }
 
     /** Whether a client has polled any of the source's consumer groups, even before a reset. */
@@ -72,9 +105,8 @@ public final class PollHistory implements MessageObserver, AccountState {
 
     @Override
     public void reset(Set<String> accounts) {
-        sinceReset.removeIf(group -> accounts.contains(group.account));
-        accounts.stream()
-                .flatMap(account -> receivers.get().waitingIn(account).stream())
+        sinceReset.keySet().removeIf(group -> accounts.contains(group.account));
+        receivers.get().waitingIn(accounts::contains).stream()
                 .filter(request -> !request.caller().isInternal()) // the server knows whether a trigger still exists
                 .forEach(this::polled);
     }

@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.dispatch.ApiCall;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,9 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
 
     /** Bounded by the server's connection limit. */
     private final Map<ApiCall, Poll> polls = new HashMap<>();
+
+    /** The addresses of the clients whose receives {@link #omit} has named, until those have ended. */
+    private final Set<String> omitted = new HashSet<>();
 
     /** @param apis not called before the first request */
     RequestJournal(
@@ -142,9 +147,19 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
             boolean hasReceived = isReceive && (error == null || fault != null);
             log.use(account, hasReceived);
             log.use(owner, hasReceived);
-            log.add(request, owner, foundNothing && fault == null);
+            boolean isEmptyReceive = foundNothing && fault == null;
+            boolean isOmitted =
+                    !omitted.isEmpty() && omitted.remove(call.request().address());
+            if (!(isOmitted && isEmptyReceive)) {
+                log.add(request, owner, isEmptyReceive);
+            }
         }
         hitBy.forEach(Fault::answered);
+    }
+
+    /** Leaves out a receive that the test tools are about to end early, unless a fault hits it. */
+    public synchronized void omit(Receive receive) {
+        omitted.add(receive.caller().address());
     }
 
     private static boolean isInjected(List<Fault> faults) {
@@ -181,6 +196,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     @Override
     public synchronized void clear() {
         log.clear();
+        omitted.clear();
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -359,7 +360,23 @@ public final class ReceiverRegistry implements QueueListener {
 
     /** The requests that are waiting for an account's messages. */
     public List<Receive> waitingIn(String account) {
-        return ofAccount(account).flatMap(list -> list.requests().stream()).toList();
+        return waitingIn(account::equals);
+    }
+
+    /** The requests that are waiting for the messages of some accounts. */
+    public List<Receive> waitingIn(Predicate<String> accounts) {
+        return all().filter(list -> accounts.test(list.queue().account()))
+                .flatMap(list -> list.requests().stream())
+                .toList();
+    }
+
+    /**
+     * Gives some waiting requests an empty answer now. Leaves out those that a claim may be about to find messages for.
+     *
+     * @param chosen must be quick, because it runs under a lock
+     */
+    public void endWaits(Predicate<Receive> chosen, Consumer<Receive> beforeAnswer) {
+        all().forEach(list -> list.endWaits(chosen, beforeAnswer));
     }
 
     private Collection<WaitList> listsOf(long queueId) {

@@ -30,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -504,6 +505,14 @@ final class WaitList {
     }
 
     // For the test tools and the console
+
+    /** See {@link ReceiverRegistry#endWaits}. */
+    void endWaits(Predicate<Receive> chosen, Consumer<Receive> beforeAnswer) {
+        List<Receiver> ended =
+                removeReceivers(receiver -> mayEnd(receiver) && !isDue(receiver) && chosen.test(receiver.request));
+        ended.forEach(receiver -> beforeAnswer.accept(receiver.request));
+        answerEmpty(ended);
+    }
 
     /** Wakes the receivers, and completes when each has the messages that are visible now or is asleep again. */
     CompletableFuture<?> serve() {

@@ -38,6 +38,7 @@ import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -298,6 +299,29 @@ class WaitListTest {
 
     @Nested
     class LongPolls {
+
+        @Test
+        void aWaitIsEndedEarlyOnlyWhileNoClaimCanFindItAMessage() {
+            List<Receive> ended = new ArrayList<>();
+            var first = receive(1, WAIT);
+            var second = receive(1, WAIT);
+            receivers.endWaits(_ -> true, ended::add);
+            store.runClaims();
+            send("a");
+            receivers.endWaits(_ -> true, ended::add);
+            RunningClaim claim = store.beginClaim();
+            receivers.endWaits(_ -> true, ended::add);
+            claim.succeed();
+            store.runClaims();
+            receivers.endWaits(_ -> false, ended::add);
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(second).isNotDone();
+
+            receivers.endWaits(_ -> true, ended::add);
+
+            assertThat(bodies(second)).isEmpty();
+            assertThat(ended).hasSize(1);
+        }
 
         @Test
         void aReceiveWithoutWaitEndsWithItsFirstClaim() {
