@@ -1,7 +1,7 @@
 'use strict';
 // index.d.ts documents what is exported.
 
-const { CheckFailed, Polyqueue, triggersOf, unfinishedCalls } = require('./lib/client');
+const { CheckFailed, Polyqueue, testEndOf, triggersOf, unfinishedCalls } = require('./lib/client');
 const { isolate, pointAt, restoreKeys } = require('./lib/environment');
 const { shared, mainProcess } = require('./lib/main-context');
 const { afterJestFile, detectRunner } = require('./lib/runners');
@@ -61,10 +61,13 @@ function usePolyqueue(options) {
 
   const triggers = triggersOf.get(polyqueue);
   triggers.setInTest(false);
-  async function cleanUp(name) {
+  const { setTeardown, finish } = testEndOf.get(polyqueue);
+  /** Resolves to the reasons why the test must fail. */
+  async function cleanUp(name, verify) {
     triggers.setInTest(false);
-    for (const warning of await polyqueue.warnings()) console.warn(`Polyqueue warning in "${name}": ${warning}`);
-    await polyqueue.reset();
+    const { warnings, errors } = await finish(verify);
+    for (const warning of warnings) console.warn(`Polyqueue warning in "${name}": ${warning}`);
+    return errors;
   }
   let running = 0; // subtests and concurrent tests overlap, and only the last one to end may reset the account
   runner.install({
@@ -73,6 +76,15 @@ function usePolyqueue(options) {
       if (running === 0) restoreKeys(polyqueue);
       running++;
       triggers.setInTest(true);
+      setTeardown(false);
+    },
+    beforeSetup: () => setTeardown(false),
+    beforeTeardown(ownTests) {
+      try {
+        if (running === ownTests) setTeardown(true);
+      } catch {
+        // The user's teardown must still run. The cleanup that follows it reports a lost server
+      }
     },
     async afterTest({ name, failures, explain }) {
       running = Math.max(0, running - 1);
@@ -83,14 +95,14 @@ function usePolyqueue(options) {
         const unfinished = last ? await unfinishedCalls(polyqueue) : undefined;
         if (failures.length === 0) {
           if (unfinished) throw unfinished;
-          if (last) await polyqueue.verifyFaults();
         } else if (!failures.some((failure) => failure?.name === CheckFailed.name)) {
           explain(unfinished?.message ?? (await polyqueue.report()));
         }
       } catch (error) {
         errors.push(error);
       }
-      if (last) await cleanUp(name).catch((error) => errors.push(error));
+      const verify = failures.length === 0 && errors.length === 0;
+      if (last) errors.push(...(await cleanUp(name, verify).catch((error) => [error])));
       if (errors.length > 1) throw new AggregateError(errors, errors.map(({ message }) => message).join('\n'));
       if (errors.length > 0) throw errors[0];
     },

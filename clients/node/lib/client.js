@@ -67,12 +67,15 @@ class CheckFailed extends Error {
 const unfinished = new WeakMap();
 /** The triggers of each account. */
 const triggersOf = new WeakMap();
+/** What usePolyqueue does with each account when a test ends. */
+const testEndOf = new WeakMap();
 
 class Polyqueue {
   #headers = { 'Content-Type': 'application/json', Accept: 'application/json' };
   #timeout = process.env.POLYQUEUE_TIMEOUT || '10s';
   #resetTimeout;
   #ociDirectory;
+  #isTearingDown = false;
   #closed = false;
 
   constructor(options) {
@@ -95,9 +98,13 @@ class Polyqueue {
         sharedModules,
       }),
     );
+    testEndOf.set(this, {
+      setTeardown: (on) => this.#setTeardown(on),
+      finish: (verify) => this.#finishTest(verify),
+    });
     const created = isDefault
       ? this.#callSync('PUT', 'accounts/default', {}, body)
-      : this.#callSync('POST', 'accounts', {}, body);
+      : this.#callSync('POST', 'accounts', { brief: true }, body);
     for (const name of ['account', 'region', 'accessKeyId', 'secretAccessKey', 'tenancyId']) this[name] = created[name];
     if (isDefault) this.#resetSync();
     printNotes(created.notes);
@@ -130,12 +137,11 @@ class Polyqueue {
   }
 
   queueUrl(name) {
-    return this.#queue(name, 'url', 'SQS').url;
+    return this.#address({ sqsQueue: `${name}` });
   }
 
   topicArn(name) {
-    const { topics } = this.#callSync('GET', `accounts/${this.account}`);
-    return named(name, topics, `Account ${this.account}`, 'topic', 'arn').arn;
+    return this.#address({ topic: `${name}` });
   }
 
   environment(functionName) {
@@ -166,19 +172,15 @@ class Polyqueue {
   }
 
   queueId(name) {
-    return this.#queue(name, 'id', 'OCI').id;
+    return this.#address({ ociQueue: `${name}` });
   }
 
   consumerGroupId(queue, name) {
-    const { id, consumerGroups = [] } = this.#queue(queue, 'id', 'OCI');
-    // The primary group has its queue's OCID
-    if (name === 'primary' && !consumerGroups.some((group) => group.name === name)) return id;
-    return named(name, consumerGroups, `Queue ${queue}`, 'consumer group', 'id').id;
+    return this.#address({ ociQueue: `${queue}`, consumerGroup: `${name}` });
   }
 
-  #queue(name, address, api) {
-    const queues = this.#callSync('GET', `accounts/${this.account}`).queues.filter((queue) => queue[address]);
-    return named(name, queues, `Account ${this.account}`, `${api} queue`, address);
+  #address(names) {
+    return this.#callSync('GET', 'address', { account: this.account, ...names }).address;
   }
 
   async expect(source, ...rest) {
@@ -282,9 +284,33 @@ class Polyqueue {
   async reset() {
     await triggersOf.get(this).beforeReset();
     const { inFlight } = await this.#call('POST', 'reset', { wait: this.#resetTimeout });
-    await triggersOf.get(this).afterReset();
+    await this.#afterReset();
     this.#verifyHandlers();
     return inFlight;
+  }
+
+  async #afterReset() {
+    this.#isTearingDown = false;
+    await triggersOf.get(this).afterReset();
+  }
+
+  /** While it is on, the server ends long polls, so that consumers can stop. */
+  #setTeardown(on) {
+    if (on === this.#isTearingDown) return;
+    this.#callSync(on ? 'POST' : 'DELETE', 'teardown', { account: this.account });
+    this.#isTearingDown = on;
+  }
+
+  /** Verifies the faults, reads the warnings and resets the account, all with one request. */
+  async #finishTest(verify) {
+    const triggers = triggersOf.get(this);
+    const result = await this.#call('POST', 'finish', { verify, wait: this.#resetTimeout }).finally(() =>
+      triggers.forgetThoseOfTest(),
+    );
+    const warnings = [...result.warnings, ...triggers.warnings];
+    await this.#afterReset();
+    const failures = [result.failure, triggers.takeFailures()].filter(Boolean);
+    return { warnings, errors: failures.map((failure) => new CheckFailed(failure)) };
   }
 
   async report() {
@@ -385,25 +411,6 @@ function unprinted(lines) {
   return lines.filter((line) => !shared.printed.has(line) && shared.printed.add(line));
 }
 
-/** Returns the only candidate with a name, or else with that logical ID, or else with it plus the CDK's hash. */
-function named(name, all, owner, kind, address) {
-  const found =
-    [
-      all.filter((each) => each.name === name),
-      all.filter((each) => each.logicalIds?.indexOf(name) === 0),
-      all.filter((each) => each.logicalIds?.includes(name)),
-    ].find((matching) => matching.length > 0) ?? [];
-  if (found.length === 0)
-    throw new TypeError(
-      `${owner} has no ${kind} named ${name}. Its ${kind}s are [${all.map((each) => each.name).join(', ')}]`,
-    );
-  if (found.length > 1)
-    throw new TypeError(
-      `${owner} has more than one ${kind} named ${name}: [${found.map((each) => each[address]).join(', ')}]`,
-    );
-  return found[0];
-}
-
 /** Waits for the calls that an account has in progress, and returns the error of the first that fails. */
 async function unfinishedCalls(polyqueue) {
   try {
@@ -483,4 +490,4 @@ function requestQuery(action, { fault, ...others }) {
   return { action, ...others, fault: fault?.id };
 }
 
-module.exports = { CheckFailed, Polyqueue, triggersOf, unfinishedCalls };
+module.exports = { CheckFailed, Polyqueue, testEndOf, triggersOf, unfinishedCalls };

@@ -106,6 +106,13 @@ class Triggers {
     );
   }
 
+  /** Ends the test's triggers after the server has removed them. */
+  forgetThoseOfTest() {
+    for (const trigger of this.#live) {
+      if (!trigger.outlivesTests && this.#live.delete(trigger)) trigger.listener.close();
+    }
+  }
+
   /** Attaches those again that outlive a test, because a reset removes all triggers from the server. */
   async afterReset() {
     turns.end(this);

@@ -151,6 +151,9 @@ class Polyqueue:
         self._root, self._report = _root, _report
         self._triggers: list[Trigger] = []
         self._handler_warnings: dict[str, None] = {}  # in order, and each only once
+        self._needs_verifying = False  # whether the test has done anything that verify_faults could object to
+        self._is_tearing_down = False
+        self._is_deleted = False
         self._oci_directory: tempfile.TemporaryDirectory[str] | None = None
         self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
         self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
@@ -159,7 +162,10 @@ class Polyqueue:
             "files": [file for path in paths for file in _read_queue_files(_root, Path(path))],
             "parameters": dict(parameters) if parameters else None,
         }
-        created = self._server.call("PUT" if account else "POST", "accounts/default" if account else "accounts", body)
+        if account:
+            created = self._server.call("PUT", "accounts/default", body)
+        else:
+            created = self._server.call("POST", "accounts", body, {"brief": True})
         self.endpoint = self._server.url
         self.account = created["account"]
         self.region = created["region"]
@@ -220,28 +226,23 @@ class Polyqueue:
 
     def queue_url(self, name: str) -> str:
         """Returns the URL of an existing SQS queue, by its name or its logical ID in a template."""
-        return str(self._queue(name, "url", "SQS")["url"])
+        return self._address(sqsQueue=name)
 
     def topic_arn(self, name: str) -> str:
         """Returns the ARN of an existing SNS or MNS topic, by its name or its logical ID in a template."""
-        topics = self._server.call("GET", f"accounts/{self.account}")["topics"]
-        return str(_named(name, topics, f"Account {self.account}", "topic", "arn")["arn"])
+        return self._address(topic=name)
 
     def queue_id(self, name: str) -> str:
         """Returns the OCID of an existing OCI queue."""
-        return str(self._queue(name, "id", "OCI")["id"])
+        return self._address(ociQueue=name)
 
     def consumer_group_id(self, queue: str, name: str) -> str:
         """Returns the OCID of an OCI queue's consumer group. ``name`` is its display name, or "primary"."""
-        found = self._queue(queue, "id", "OCI")
-        groups = found.get("consumerGroups", [])
-        if name == "primary" and all(group["name"] != name for group in groups):
-            return str(found["id"])  # the primary group has its queue's OCID
-        return str(_named(name, groups, f"Queue {queue}", "consumer group", "id")["id"])
+        return self._address(ociQueue=queue, consumerGroup=name)
 
-    def _queue(self, name: str, address: str, api: str) -> Json:
-        queues = [queue for queue in self._server.call("GET", f"accounts/{self.account}")["queues"] if address in queue]
-        return _named(name, queues, f"Account {self.account}", f"{api} queue", address)
+    def _address(self, **names: str) -> str:
+        # As text, because a None would be left out, and then select the queue instead of its group
+        return str(self._call("GET", "address", **{kind: str(name) for kind, name in names.items()})["address"])
 
     # Checks
 
@@ -701,10 +702,11 @@ class Polyqueue:
             "seed": seed,
             "expiresIn": _duration(expires_in),
         }
+        self._needs_verifying = True
         return Fault(self, self._call("POST", "faults", fault)["id"])
 
     def verify_faults(self) -> None:
-        """Raises CheckFailed if a fault has not hit any request. The fixture calls this after each passing test.
+        """Raises CheckFailed if a fault has not hit any request. The fixture checks this after a passing test.
 
         Also fails if a consumer has deleted the message of :meth:`advance_until_dead_lettered` too late.
         """
@@ -759,6 +761,7 @@ class Polyqueue:
             "wait": self._wait(wait),
             "processingTime": _duration(processing_time),
         }
+        self._needs_verifying = True
         return self._call("POST", "clock/advance-until-dead-lettered", body)
 
     def freeze(self) -> None:
@@ -780,13 +783,44 @@ class Polyqueue:
         for trigger in self._triggers:
             if not trigger._outlives_tests:
                 trigger.stop()
-        self._triggers = [trigger for trigger in self._triggers if not trigger._stopped]
         in_flight = int(self._call("POST", "reset", wait=_duration(self._reset_timeout))["inFlight"])
+        self._start_afresh()
+        return in_flight
+
+    def _start_afresh(self) -> None:
+        """Follows a reset, which has removed all triggers from the server."""
+        self._is_tearing_down = self._needs_verifying = False
+        self._triggers = [trigger for trigger in self._triggers if not trigger._stopped]
         TURNS.end(self)
         self._handler_warnings.clear()
-        for trigger in self._triggers:  # the server has removed them too
+        for trigger in self._triggers:
             trigger._attach()
-        return in_flight
+
+    def _begin_teardown(self) -> None:
+        """Makes the server end long polls, so that consumers can stop."""
+        if not self._is_tearing_down:
+            self._is_tearing_down = True
+            self._call("POST", "teardown")
+
+    def _end_teardown(self) -> None:
+        if self._is_tearing_down:
+            self._call("DELETE", "teardown")
+            self._is_tearing_down = False
+
+    def _finish_test(self, *, verify: bool, delete: bool) -> list[str]:
+        """Verifies the faults, resets or deletes the account, and returns the warnings, all with one request."""
+        try:
+            result = self._call("POST", "finish", verify=verify, delete=delete, wait=_duration(self._reset_timeout))
+        finally:
+            for trigger in self._triggers:
+                if delete or not trigger._outlives_tests:
+                    trigger._close()
+        self._is_deleted = delete
+        found = [*result["warnings"], *self._handler_warnings]
+        self._start_afresh()
+        if "failure" in result:
+            raise CheckFailed(result["failure"])
+        return found
 
     def report(self) -> str:
         """Returns the latest events and requests, and a link to the console. A failed test prints this report."""
@@ -805,7 +839,7 @@ class Polyqueue:
             self._oci_directory.cleanup()
         if self.account == "default":
             self._call("POST", "reset", wait="0s")
-        else:
+        elif not self._is_deleted:
             self._server.call("DELETE", f"accounts/{self.account}")
 
     def _wait(self, wait: Duration | None) -> str | None:
@@ -926,22 +960,6 @@ def _write_oci_config(contents: Json) -> tempfile.TemporaryDirectory[str]:
     entries = "".join(f"{name}={value}\n" for name, value in {**contents["profile"], "key_file": key_file}.items())
     Path(directory.name, "config").write_text(f"[DEFAULT]\n{entries}")
     return directory
-
-
-def _named(name: str, candidates: list[Json], owner: str, kind: str, address: str) -> Json:
-    """Returns the only candidate with a name, or else with that logical ID, or else with it plus the CDK's hash."""
-    found = (
-        [each for each in candidates if each["name"] == name]
-        or [each for each in candidates if name in each.get("logicalIds", [])[:1]]
-        or [each for each in candidates if name in each.get("logicalIds", [])]
-    )
-    if not found:
-        names = ", ".join(each["name"] for each in candidates)
-        raise ValueError(f"{owner} has no {kind} named {name}. Its {kind}s are [{names}]")
-    if len(found) > 1:
-        addresses = ", ".join(each[address] for each in found)
-        raise ValueError(f"{owner} has more than one {kind} named {name}: [{addresses}]")
-    return found[0]
 
 
 def _default_type(queue: str | None, topic: str | None, endpoint: str | None) -> EventType:

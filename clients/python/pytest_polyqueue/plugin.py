@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from . import workers
+from . import teardown, workers
 from .client import CheckFailed, Polyqueue, PolyqueueWarning
 from .environment import (
     clients_without_account,
@@ -211,6 +211,15 @@ class Run:
             undo.enter_context(using_keys(account))
         return undo
 
+    def set_teardown(self, on: bool = True) -> None:
+        """Surrounds a class, module or session fixture's teardown, whose tests may not need or allow a connection."""
+        if account := self._session_account:
+            with contextlib.suppress(OSError, RuntimeError):
+                if on:
+                    account._begin_teardown()
+                else:
+                    account._end_teardown()
+
     def session_triggers(self) -> set[Trigger]:
         return set(self._session_account._triggers if self._session_account else ())
 
@@ -218,7 +227,7 @@ class Run:
 ENDED_RUNS: list[Run] = []  # collecting them as garbage would turn their switches off
 RUN = pytest.StashKey[Run]()
 ACCOUNT = pytest.StashKey[Polyqueue]()
-VERIFIED = pytest.StashKey[bool]()
+PASSED = pytest.StashKey[bool]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -405,27 +414,22 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     if marker is None and (run.mode != "per-test" or "polyqueue_session" in request.fixturenames):
         account = request.node.stash[ACCOUNT] = run.session_account()
         yield account
-        try:
-            warnings = _end_test(request.node, account)
-        finally:
-            account.reset()
+        warnings = _finish_test(request.node, account, delete=False)
     else:
         account = run.create_account(*marker.args, **marker.kwargs) if marker else run.create_account()
         request.node.stash[ACCOUNT] = account
         with pointing_at(account), account:
             yield account
-            warnings = _end_test(request.node, account)
+            warnings = _finish_test(request.node, account, delete=True)
     # Last, because pytest's filters can turn a warning into an error
     for warning in run.take_template_warnings() + warnings:
         request.node.warn(PolyqueueWarning(warning))
 
 
-def _end_test(item: pytest.Item, account: Polyqueue) -> list[str]:
+def _finish_test(item: pytest.Item, account: Polyqueue, *, delete: bool) -> list[str]:
     """Returns the warnings. Verifies a passed test again, because a consumer may have finished in a teardown."""
     __tracebackhide__ = True
-    if item.stash.get(VERIFIED, False):
-        account.verify_faults()
-    return account.warnings()
+    return account._finish_test(verify=item.stash.get(PASSED, False), delete=delete)
 
 
 @pytest.fixture(autouse=True)
@@ -443,11 +447,48 @@ def _polyqueue_first(request: pytest.FixtureRequest) -> Iterator[None]:
 def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
     """Fails a test that proves nothing: a fault hit no request, or a consumer accepted a dead letter too late."""
     __tracebackhide__ = True
-    item.stash[VERIFIED] = False  # a plugin may run a test again
-    yield
-    if ACCOUNT in item.stash:
-        item.stash[ACCOUNT].verify_faults()
-        item.stash[VERIFIED] = True
+    item.stash[PASSED] = False  # a plugin may run a test again
+    account = item.stash.get(ACCOUNT, None)
+    if teardown.can_add_finalizers(item):
+        teardown.expect(item)
+    with teardown.announced_in_unittest(item, account):
+        yield
+    if account and account._needs_verifying:  # now, so that pytest reports a failure and not an error
+        account.verify_faults()
+    item.stash[PASSED] = True
+
+
+@pytest.hookimpl(wrapper=True, specname="pytest_fixture_setup")
+def pytest_fixture_setup_with_teardown(
+    fixturedef: pytest.FixtureDef[object], request: pytest.FixtureRequest
+) -> Generator[None, object, object]:
+    """Lets long polls wait in full during a fixture's setup, and notes whether it has a teardown."""
+    run = request.config.stash[RUN]
+    run.set_teardown(False)
+    if not teardown.may_stop_consumer(fixturedef):
+        return (yield)
+    teardown.expect(request.node)
+    result = yield
+    if request.scope != "function":  # another parameter or an interrupt ends it outside a test's teardown
+        request.addfinalizer(run.set_teardown)
+    return result
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
+    """Ends long polls before the user's teardowns. The finalizer that is added last runs first."""
+    staying = nextitem.listchain() if nextitem else []
+    for node in item.listchain()[:-1]:
+        if node not in staying and teardown.is_expected(node):
+            node.addfinalizer(item.config.stash[RUN].set_teardown)
+    if ACCOUNT in item.stash and teardown.is_expected(item):
+        item.addfinalizer(item.stash[ACCOUNT]._begin_teardown)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """A plugin or conftest.py may stop a worker in its own hook."""
+    session.config.stash[RUN].set_teardown()
 
 
 @pytest.hookimpl(wrapper=True)

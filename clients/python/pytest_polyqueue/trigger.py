@@ -103,11 +103,18 @@ class Trigger:
     def stop(self) -> None:
         """Stops the trigger before the test ends. Running invocations finish, and their results still apply."""
         if not self._stopped:
+            try:
+                self._call("DELETE", f"triggers/{self._attached['id']}")
+            finally:
+                self._close()
+
+    def _close(self) -> None:
+        """Stops a trigger that the server has removed."""
+        if not self._stopped:
             self._stopped = True
             if self._modules:
                 self._modules.close()
-            with contextlib.closing(self._listener):
-                self._call("DELETE", f"triggers/{self._attached['id']}")
+            self._listener.close()
 
     def _attach(self) -> None:
         with self._attaching:

@@ -80,7 +80,6 @@ def test_a_failed_deletion_is_an_error_of_the_accounts_own_test(project):
     project.makepyfile("""
         def test_first(polyqueue):
             polyqueue._server._path += "/missing"
-            polyqueue.verify_faults = polyqueue.warnings = list  # so that only the deletion fails
 
         def test_second(polyqueue):
             pass

@@ -9,7 +9,6 @@ import static dev.polyqueue.junit.TriggerSpec.handler;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import ch.qos.logback.classic.Level;
@@ -31,9 +30,9 @@ import io.awspring.cloud.autoconfigure.sqs.SqsAutoConfiguration;
 import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.awspring.cloud.sqs.operations.SqsTemplate;
 import io.quarkus.test.junit.QuarkusIntegrationTest;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,7 +98,7 @@ final class ExtensionSamples {
     private ExtensionSamples() {}
 
     /** Prints a line for each test, and for each class that fails. With the argument Version1, runs only that. */
-    public static void main(String[] args) {
+    public static void main(String[] args) throws IOException {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
         if (List.of(args).contains(Version1.class.getSimpleName())) {
             run(Version1.class);
@@ -124,6 +123,13 @@ final class ExtensionSamples {
                 + System.getProperty("aws.bearerTokenBedrock"));
         run(SharedByInvocations.class, OwnInInvocations.class, SlowConsumer.class);
         run(OneAfterAnother.class);
+        run(
+                TeardownSamples.StoppedAfterEach.class,
+                TeardownSamples.ClosedByJUnit.class,
+                TeardownSamples.StoppedAfterAll.class,
+                TeardownSamples.StoppedByALaterExtension.class,
+                TeardownSamples.StoppedBySpring.class);
+        System.out.println("requests: " + TeardownSamples.requestsOf(() -> run(TeardownSamples.WithoutTeardown.class)));
         run(Unrelated.class);
         run(FirstInContext.class, SecondInContext.class);
         run(TriggeredForTheClass.class);
@@ -261,12 +267,6 @@ final class ExtensionSamples {
             void sharesAnAccount(Polyqueue polyqueue) {
                 sendTheOnlyOrder(sqs, polyqueue);
             }
-        }
-
-        @AfterAll
-        static void longPollsAreEnded(Polyqueue polyqueue) {
-            await().atMost(1, MINUTES)
-                    .until(() -> polyqueue.now().isAfter(Instant.now().plusSeconds(20)));
         }
     }
 

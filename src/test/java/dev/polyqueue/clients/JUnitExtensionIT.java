@@ -116,6 +116,22 @@ class JUnitExtensionIT {
     }
 
     @Test
+    void aConsumerStopsAtOnceButOtherPollsWait() {
+        assertPassed("StoppedAfterEach", 3);
+        assertPassed("ClosedByJUnit", 1);
+        assertPassed("StoppedAfterAll", 4);
+        assertPassed("StoppedByALaterExtension", 1);
+        assertPassed("StoppedBySpring", 1);
+    }
+
+    @Test
+    void theEndOfATestWithoutATeardownIsOneRequest() {
+        assertThat(lines("requests: "))
+                .containsExactly(
+                        "requests: [POST /_polyqueue/accounts, GET /_polyqueue/clock, POST /_polyqueue/finish]");
+    }
+
+    @Test
     void testsWithoutSystemPropertiesRunInParallel() {
         assertPassed("Parallel", 2);
     }

@@ -19,7 +19,7 @@ class ConsumerTest {
     /** Stands in for your application. */
     Void consume() throws Exception {
         while (running) {
-            Message message = orders.popMessage(1);
+            Message message = orders.popMessage(20);
             if (message != null && message.getMessageBody().equals("valid")) {
                 orders.deleteMessage(message.getReceiptHandle());
             }

@@ -38,6 +38,10 @@ enum Framework {
                 .orElse(NONE);
     }
 
+    static boolean isExtension(Class<?> type) {
+        return Stream.of(values()).anyMatch(framework -> framework.extension.equals(type.getName()));
+    }
+
     /**
      * Quarkus and Micronaut always need the system properties, because nothing else keeps their applications away from
      * AWS.

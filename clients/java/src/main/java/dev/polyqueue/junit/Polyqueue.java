@@ -3,7 +3,6 @@ package dev.polyqueue.junit;
 import static dev.polyqueue.junit.TestTools.encode;
 import static dev.polyqueue.junit.TestTools.with;
 
-import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -12,8 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +38,12 @@ public final class Polyqueue {
     private final JsonObject details;
     private final String resetTimeout;
     private final Triggers triggers;
+    private final AtomicBoolean isTearingDown = new AtomicBoolean();
+
+    /** Whether the test has done anything that {@link #verifyFaults} could object to. */
+    private volatile boolean needsVerifying;
+
+    private volatile boolean isDeleted;
     private @Nullable OciConfig ociConfig;
 
     Polyqueue(URI server, JsonObject details, String resetTimeout) {
@@ -84,7 +90,8 @@ public final class Polyqueue {
     }
 
     static Polyqueue createAccount(URI server, QueueFile queues, String resetTimeout) {
-        return new Polyqueue(server, queues.declare(new TestTools(server, null), "POST", "accounts"), resetTimeout);
+        return new Polyqueue(
+                server, queues.declare(new TestTools(server, null), "POST", "accounts?brief=true"), resetTimeout);
     }
 
     /**
@@ -164,7 +171,7 @@ public final class Polyqueue {
      * @throws IllegalArgumentException unless the account has exactly one SQS queue with this name
      */
     public String queueUrl(String name) {
-        return queue("SQS", name, "url").getString("url");
+        return address(Map.of("sqsQueue", name));
     }
 
     /**
@@ -174,8 +181,7 @@ public final class Polyqueue {
      * @throws IllegalArgumentException unless the account has exactly one topic with this name
      */
     public String topicArn(String name) {
-        List<JsonObject> topics = list(tools.get("accounts/" + account(), Map.of()), "topics", topic -> topic);
-        return named(name, topics, "Account " + account(), "topic", "arn").getString("arn");
+        return address(Map.of("topic", name));
     }
 
     /**
@@ -202,7 +208,7 @@ public final class Polyqueue {
      * @throws IllegalArgumentException unless the account has exactly one OCI queue with this display name
      */
     public String queueId(String name) {
-        return queue("OCI", name, "id").getString("id");
+        return address(Map.of("ociQueue", name));
     }
 
     /**
@@ -212,45 +218,11 @@ public final class Polyqueue {
      * @throws IllegalArgumentException unless exactly one queue and one of its groups have these display names
      */
     public String consumerGroupId(String queue, String name) {
-        JsonObject found = queue("OCI", queue, "id");
-        List<JsonObject> groups =
-                found.has("consumerGroups") ? list(found, "consumerGroups", group -> group) : List.of();
-        if (name.equals("primary") && !values(groups, "name").contains(name)) {
-            return found.getString("id"); // the primary group has its queue's OCID
-        }
-        return named(name, groups, "Queue " + queue, "consumer group", "id").getString("id");
+        return address(Map.of("ociQueue", queue, "consumerGroup", name));
     }
 
-    private JsonObject queue(String api, String name, String address) {
-        List<JsonObject> queues = list(tools.get("accounts/" + account(), Map.of()), "queues", queue -> queue).stream()
-                .filter(queue -> queue.isString(address))
-                .toList();
-        return named(name, queues, "Account " + account(), api + " queue", address);
-    }
-
-    private static JsonObject named(String name, List<JsonObject> all, String owner, String kind, String address) {
-        // A name wins over a logical ID, which wins over a logical ID without the CDK's hash
-        List<JsonObject> found = Stream.<Predicate<JsonObject>>of(
-                        each -> name.equals(each.getString("name")),
-                        each -> each.getArray("logicalIds", new JsonArray()).indexOf(name) == 0,
-                        each -> each.getArray("logicalIds", new JsonArray()).contains(name))
-                .map(matches -> all.stream().filter(matches).toList())
-                .filter(matching -> !matching.isEmpty())
-                .findFirst()
-                .orElse(List.of());
-        if (found.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s has no %s named %s. Its %ss are %s".formatted(owner, kind, name, kind, values(all, "name")));
-        }
-        if (found.size() > 1) {
-            throw new IllegalArgumentException(
-                    "%s has more than one %s named %s: %s".formatted(owner, kind, name, values(found, address)));
-        }
-        return found.getFirst();
-    }
-
-    private static List<String> values(List<JsonObject> objects, String field) {
-        return objects.stream().map(each -> each.getString(field)).toList();
+    private String address(Map<String, String> names) {
+        return tools.get("address", names).getString("address");
     }
 
     /**
@@ -401,6 +373,7 @@ public final class Polyqueue {
 
     /** Applies a fault to the account's next matching requests. The test fails if the fault never hits a request. */
     public Fault inject(FaultSpec fault) {
+        needsVerifying = true;
         return new Fault(tools, tools.post("faults", fault.fields()).getString("id"));
     }
 
@@ -440,6 +413,7 @@ public final class Polyqueue {
     }
 
     private DeadLetter advanceUntilDeadLettered(Map<String, String> fields) {
+        needsVerifying = true;
         JsonObject result =
                 tools.post("clock/advance-until-dead-lettered", with(fields, "wait", TestSettings.timeout()));
         return new DeadLetter(result.getInt("deliveries"), MessageEvent.of(result.getObject("event")));
@@ -465,7 +439,11 @@ public final class Polyqueue {
      * {@link PolyqueueTest} prints them after each test.
      */
     public List<String> warnings() {
-        return Stream.concat(tools.get("warnings", Map.of()).getArray("warnings").stream(), triggers.warnings())
+        return withHandlerWarnings(tools.get("warnings", Map.of()));
+    }
+
+    private List<String> withHandlerWarnings(JsonObject response) {
+        return Stream.concat(response.getArray("warnings").stream(), triggers.warnings())
                 .map(String::valueOf)
                 .toList();
     }
@@ -477,7 +455,10 @@ public final class Polyqueue {
      * @see PolyqueueTest#resetTimeout
      */
     public void reset() {
-        int inFlight = reset(resetTimeout);
+        logInFlight(reset(resetTimeout));
+    }
+
+    private void logInFlight(int inFlight) {
         if (inFlight > 0) {
             log.log(
                     Level.INFO,
@@ -496,8 +477,54 @@ public final class Polyqueue {
     private int reset(String timeout) {
         triggers.beforeReset();
         JsonObject result = tools.send("POST", "reset", Map.of("wait", timeout), Map.of());
-        triggers.afterReset();
+        afterReset();
         return result.getInt("inFlight");
+    }
+
+    private void afterReset() {
+        isTearingDown.set(false);
+        needsVerifying = false;
+        triggers.afterReset();
+    }
+
+    /** Makes the server end long polls, so that consumers can stop. A failure must not keep them from being stopped. */
+    void beginTeardown() {
+        try {
+            if (!isTearingDown.getAndSet(true)) {
+                tools.post("teardown", Map.of());
+            }
+        } catch (RuntimeException e) {
+            log.log(Level.DEBUG, "Cannot end long polls early, so they will time out", e);
+        }
+    }
+
+    /** Lets long polls wait in full again, as a reset does. */
+    void endTeardown() {
+        if (isTearingDown.getAndSet(false)) {
+            tools.send("DELETE", "teardown", Map.of(), Map.of());
+        }
+    }
+
+    /**
+     * Verifies the faults, passes on the warnings, and resets or deletes the account, all with one request.
+     *
+     * @throws AssertionError like {@link #verifyFaults}
+     */
+    void finishTest(boolean verify, boolean delete, Consumer<String> warn) {
+        JsonObject result;
+        try {
+            result = tools.send(
+                    "POST", "finish", Map.of("verify", verify, "delete", delete, "wait", resetTimeout), Map.of());
+        } finally {
+            triggers.forgetThoseOfTest();
+        }
+        isDeleted = delete;
+        withHandlerWarnings(result).forEach(warn);
+        logInFlight(result.getInt("inFlight"));
+        afterReset();
+        if (result.isString("failure")) {
+            throw new CheckFailedError(result.getString("failure"));
+        }
     }
 
     /**
@@ -509,7 +536,7 @@ public final class Polyqueue {
         triggers.closeAll();
         if (account().equals(DEFAULT_ACCOUNTS)) {
             reset(Duration.ZERO);
-        } else {
+        } else if (!isDeleted) {
             tools.send("DELETE", "accounts/" + account(), Map.of(), Map.of());
         }
     }
@@ -522,13 +549,11 @@ public final class Polyqueue {
         }
     }
 
-    void returnToRealTime() {
-        tools.send("DELETE", "clock", Map.of(), Map.of());
-    }
-
     /** @throws AssertionError if a fault has hit no request, or a consumer has accepted a dead letter too late */
     void verifyFaults() {
-        tools.post("faults/verify", Map.of());
+        if (needsVerifying) {
+            tools.post("faults/verify", Map.of());
+        }
     }
 
     /** The latest events and requests, as text. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -37,11 +38,13 @@ final class PolyqueueExtension
                 BeforeTestExecutionCallback,
                 AfterTestExecutionCallback,
                 AfterEachCallback,
+                AfterAllCallback,
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor,
                 ParameterResolver {
 
     private static final Namespace NAMESPACE = Namespace.create(PolyqueueExtension.class);
+    private static final String LAST_USE = "last use";
 
     /**
      * The account that a test uses. Unlike a {@link ManagedAccount}, it is not closed with the store.
@@ -50,13 +53,12 @@ final class PolyqueueExtension
      */
     private record Use(ManagedAccount account, boolean shared) {}
 
-    /** Ends a trigger with the store of its class. */
     @SuppressWarnings("deprecation") // before 5.13, JUnit closes only a CloseableResource
-    private record ClassTrigger(Trigger trigger) implements AutoCloseable, Store.CloseableResource {
+    private record OnClose(Runnable action) implements AutoCloseable, Store.CloseableResource {
 
         @Override
         public void close() {
-            trigger.close();
+            action.run();
         }
     }
 
@@ -103,55 +105,84 @@ final class PolyqueueExtension
         throw failure;
     }
 
+    /** Verifies the faults while the consumers are still running, and then lets those stop. */
     @Override
     public void afterTestExecution(ExtensionContext context) {
         Use use = current(context);
-        if (context.getExecutionException().isPresent()) {
-            attachReport(context, context.getExecutionException().get());
-        } else if (use != null) {
-            use.account.polyqueue().verifyFaults();
+        if (use == null) {
+            return;
+        }
+        try {
+            context.getExecutionException()
+                    .ifPresentOrElse(failure -> attachReport(context, failure), use.account.polyqueue()::verifyFaults);
+        } finally {
+            if (OtherExtensions.mayTearDown(classes(context), context.getRequiredTestMethod())) {
+                use.account.polyqueue().beginTeardown();
+            }
         }
     }
 
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        if (current(context) instanceof Use use) {
+            use.account.polyqueue().beginTeardown();
+        }
+        invocation.proceed();
+    }
+
+    /** A test's own account lasts as long as its store, because other extensions may still use it. */
     @Override
     public void afterEach(ExtensionContext context) {
         Use use = current(context);
         if (use == null) {
             return;
         }
-        try {
-            if (context.getExecutionException().isEmpty()) { // a consumer may have finished in an @AfterEach method
-                use.account.polyqueue().verifyFaults();
-            }
-        } finally {
-            endTest(context, use);
+        if (use.shared) {
+            finishTest(context, use);
+        } else {
+            onClose(context, () -> finishTest(context, use));
         }
     }
 
-    private static void endTest(ExtensionContext context, Use use) {
+    /** Verifies a passed test again, because a consumer may have finished in an {@code @AfterEach} method. */
+    private static void finishTest(ExtensionContext context, Use use) {
         String test = context.getRequiredTestClass().getSimpleName() + "."
                 + context.getRequiredTestMethod().getName();
-        for (String warning : use.account.polyqueue().warnings()) {
-            System.err.println("Polyqueue warning in " + test + ": " + warning);
-        }
-        if (use.shared) {
-            use.account.polyqueue().reset();
-        }
+        use.account
+                .polyqueue()
+                .finishTest(
+                        context.getExecutionException().isEmpty(),
+                        !use.shared,
+                        warning -> System.err.println("Polyqueue warning in " + test + ": " + warning));
     }
 
-    /** Ends long polls during {@code @AfterAll} methods, which is where a class usually stops its application. */
     @Override
     public void interceptAfterAllMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        ManagedAccount account = store(context).get(context.getUniqueId(), ManagedAccount.class);
-        if (account == null) {
-            invocation.proceed();
-            return;
+        beginClassTeardown(context);
+        invocation.proceed();
+    }
+
+    /** Precedes the closing of static {@code @AutoClose} fields, and the extensions that were registered earlier. */
+    @Override
+    public void afterAll(ExtensionContext context) {
+        beginClassTeardown(context);
+    }
+
+    /** The account may outlive the class, so the teardown ends with the class's store. */
+    private static void beginClassTeardown(ExtensionContext context) {
+        if (store(context).get(LAST_USE, Use.class) instanceof Use use && !use.account.isClosed()) {
+            use.account.polyqueue().beginTeardown();
+            onClose(context, use.account.polyqueue()::endTeardown);
         }
-        try (LongPollEnder _ = LongPollEnder.start(account.polyqueue())) {
-            invocation.proceed();
-        }
+    }
+
+    /** A store closes its values in reverse order, so this precedes the deletion of the store's account. */
+    private static void onClose(ExtensionContext context, Runnable action) {
+        store(context).put(new Object(), new OnClose(action));
     }
 
     @Override
@@ -200,11 +231,14 @@ final class PolyqueueExtension
      */
     private static Use find(ExtensionContext context) {
         Use use = findAccount(context);
+        if (use.shared) { // for the class's teardown, which must not load a Spring context
+            classContexts(context).forEach(each -> store(each).put(LAST_USE, use));
+        }
         Triggers triggers = use.account.polyqueue().triggers();
         if (context.getTestMethod().isPresent()) {
             triggers.enterTest();
         } else {
-            triggers.enterClass(trigger -> store(context).put(trigger, new ClassTrigger(trigger)));
+            triggers.enterClass(trigger -> onClose(context, trigger::close));
         }
         return use;
     }

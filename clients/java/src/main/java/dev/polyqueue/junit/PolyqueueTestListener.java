@@ -55,6 +55,9 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     /** The classes that use Polyqueue, with or without the system properties. */
     private volatile Set<UniqueId> guarded = Set.of();
 
+    /** The ID of each redirected class, by that of its last test or nested class. */
+    private volatile Map<UniqueId, UniqueId> byLastChild = Map.of();
+
     /** Called by JUnit. */
     public PolyqueueTestListener() {}
 
@@ -66,6 +69,12 @@ public final class PolyqueueTestListener implements TestExecutionListener {
                 .filter(each -> each.annotation().isPresent() && each.framework() == Framework.QUARKUS)
                 .collect(Collectors.groupingBy(each -> each.type().getClassLoader()));
         redirected = all.stream().filter(this::isRedirected).collect(Collectors.toMap(TestClass::id, each -> each));
+        byLastChild = redirected.keySet().stream()
+                .flatMap(id -> plan.getChildren(id).stream()
+                        .reduce((_, later) -> later)
+                        .map(last -> Map.entry(last.getUniqueIdObject(), id))
+                        .stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         guarded = all.stream()
                 .filter(each -> each.annotation().isPresent() || usesQuarkusAccount(each))
                 .map(TestClass::id)
@@ -151,6 +160,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
         thread.setContextClassLoader(getClass().getClassLoader());
         try {
             ManagedAccount account = accounts.computeIfAbsent(owner, _ -> opener.get());
+            account.polyqueue().endTeardown();
             account.select();
             AccountHandover.offer(testClass.id.toString(), account.polyqueue());
         } catch (RuntimeException e) {
@@ -215,19 +225,35 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             if (testClass != null) {
                 cleanUp(testClass);
             }
+            beginTeardownAfterLastChild(id);
         } finally {
             SdkSystemProperties.testFinished(id);
             QueueHosts.testFinished(id);
         }
     }
 
+    @Override
+    public void executionSkipped(TestIdentifier node, String reason) {
+        beginTeardownAfterLastChild(node.getUniqueIdObject());
+    }
+
+    /** An extension that is registered after ours, such as Micronaut's, stops its application before ours is called. */
+    private void beginTeardownAfterLastChild(UniqueId child) {
+        Optional.ofNullable(byLastChild.get(child))
+                .map(accounts::get)
+                .ifPresent(account -> account.polyqueue().beginTeardown());
+    }
+
     private void cleanUp(TestClass testClass) {
         AccountHandover.withdraw(testClass.id.toString());
         SdkSystemProperties.release(testClass.id);
         Optional.ofNullable(accounts.remove(testClass.id)).ifPresent(ManagedAccount::close);
-        if (testClass.annotation().isEmpty()) { // no extension has reset the account of its Quarkus application
-            Optional.ofNullable(accounts.get(testClass.type().getClassLoader()))
-                    .ifPresent(account -> account.polyqueue().reset());
+        if (usesQuarkusAccount(testClass)
+                && accounts.get(testClass.type().getClassLoader()) instanceof ManagedAccount account) {
+            if (testClass.annotation().isEmpty()) { // no extension has reset it
+                account.polyqueue().reset();
+            }
+            account.polyqueue().beginTeardown(); // the application may stop before its next class, if any
         }
     }
 
@@ -240,6 +266,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             accounts.clear();
             quarkusApplications = Map.of();
             redirected = Map.of();
+            byLastChild = Map.of();
             guarded = Set.of();
             SdkSystemProperties.release(this);
         }

@@ -1,7 +1,6 @@
 package dev.polyqueue.junit;
 
 import java.util.concurrent.CountDownLatch;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -10,6 +9,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
@@ -17,7 +18,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * The bean that owns an application context's account. It is created before the application's beans and is in the last
  * lifecycle phase, so it stops before any listener and is destroyed after all other beans.
  */
-final class SpringAccount implements SmartLifecycle, ApplicationListener<ContextStoppedEvent>, DisposableBean {
+final class SpringAccount implements SmartLifecycle, ApplicationListener<ApplicationContextEvent>, DisposableBean {
 
     static final String BEAN = SpringAccount.class.getName();
 
@@ -26,7 +27,6 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
     private final AutoCloseable contextCloser = this::closeContext;
     private final CountDownLatch destroyed = new CountDownLatch(1);
     private volatile boolean running;
-    private @Nullable LongPollEnder longPollEnder;
 
     private SpringAccount(ConfigurableApplicationContext context, ManagedAccount account) {
         this.context = context;
@@ -57,18 +57,16 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
 
     @Override
     public void start() {
-        listenersHaveStopped();
+        account.polyqueue().endTeardown();
         account.select();
         running = true;
     }
 
     /** Spring stops a context when closing it, and since version 7 also while tests use another context. */
     @Override
-    public synchronized void stop() {
+    public void stop() {
         running = false;
-        if (longPollEnder == null) {
-            longPollEnder = LongPollEnder.start(account.polyqueue());
-        }
+        account.polyqueue().beginTeardown();
     }
 
     @Override
@@ -76,22 +74,21 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
         return running;
     }
 
+    /** Closing a context that has already stopped does not call {@link #stop}, but destroys its beans. */
     @Override
-    public void onApplicationEvent(ContextStoppedEvent event) {
-        if (event.getApplicationContext() == context) {
-            listenersHaveStopped();
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        if (event.getApplicationContext() != context) {
+            return;
         }
-    }
-
-    private void listenersHaveStopped() {
-        if (closeLongPollEnder()) {
-            account.polyqueue().returnToRealTime();
+        if (event instanceof ContextClosedEvent) {
+            account.polyqueue().beginTeardown();
+        } else if (event instanceof ContextStoppedEvent) {
+            account.polyqueue().endTeardown();
         }
     }
 
     @Override
     public void destroy() {
-        closeLongPollEnder();
         try {
             account.close();
         } finally {
@@ -104,14 +101,5 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
     private void closeContext() throws InterruptedException {
         context.close();
         destroyed.await(); // close() may return at once if Spring's own shutdown hook is closing the context
-    }
-
-    private synchronized boolean closeLongPollEnder() {
-        if (longPollEnder == null) {
-            return false;
-        }
-        longPollEnder.close();
-        longPollEnder = null;
-        return true;
     }
 }

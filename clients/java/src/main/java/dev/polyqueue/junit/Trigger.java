@@ -50,6 +50,14 @@ public final class Trigger implements AutoCloseable {
                 Duration.ofSeconds(attached.getInt("timeoutSeconds", DEFAULT_TIMEOUT_SECONDS)));
     }
 
+    /** Like {@link #close}, for a trigger that the server has removed. */
+    synchronized void forget() {
+        if (!closed) {
+            closed = true;
+            listener.close();
+        }
+    }
+
     /** Stops the trigger before the test ends. Running invocations finish, and their results still apply. */
     @Override
     public synchronized void close() {

@@ -69,6 +69,12 @@ final class Triggers {
         close(ofTest);
     }
 
+    /** Ends the test's triggers after the server has removed them. */
+    synchronized void forgetThoseOfTest() {
+        ofTest.forEach(Trigger::forget);
+        ofTest.clear();
+    }
+
     synchronized void afterReset() {
         warnings = new CopyOnWriteArraySet<>(); // a class's handler may have started during the reset
         ofClasses.forEach(Trigger::attach);

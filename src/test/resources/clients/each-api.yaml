@@ -1,0 +1,3 @@
+sqs: {queues: [{name: sqs}]}
+oci: {compartmentId: shop, queues: [{displayName: oci}]}
+mns: {queues: [{name: mns}]}
