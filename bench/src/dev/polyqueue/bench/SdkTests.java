@@ -20,15 +20,27 @@ final class SdkTests {
     /** The files in {@code bench/queues}, and the test that uses only the SDK. */
     static final List<String> SHAPES = List.of("two", "twenty", "alone");
 
+    /** The tests whose cost beyond that of "alone" is the client's and the server's. */
+    private static final List<String> SMALL = List.of("two", "twenty", "exactly");
+
+    private static final String CONSUMER = "a real consumer with a 20-second poll, ";
     private static final Pattern TEST_CASE = Pattern.compile("<testcase [^>]*name=\"test_(\\w+)[^>]* time=\"([0-9.]+)");
-    private static final Map<String, String> TITLES = Map.of(
-            "three_messages", "a queue and three messages",
-            "a_hundred_messages", "a hundred messages, in tens",
-            "a_topic", "a topic, and ten publishes to a queue",
-            "two", "one send and one check, with two queues",
-            "twenty", "the same with twenty queues and ten subscriptions",
-            "exactly", "two queues, and `exactly=1`",
-            "alone", "only the SDK's new client and send");
+    private static final Map<String, String> TITLES = Map.ofEntries(
+            Map.entry("three_messages", "a queue and three messages"),
+            Map.entry("a_hundred_messages", "a hundred messages, in tens"),
+            Map.entry("a_topic", "a topic, and ten publishes to a queue"),
+            Map.entry("two", "one send and one check, with two queues"),
+            Map.entry("twenty", "the same with twenty queues and ten subscriptions"),
+            Map.entry("exactly", "two queues, and `exactly=1`"),
+            Map.entry("alone", "only the SDK's new client and send"),
+            Map.entry("retries", "three retries and a dead letter"),
+            Map.entry("boto3_thread", CONSUMER + "a boto3 thread"),
+            Map.entry("celery", CONSUMER + "Celery"),
+            Map.entry("oci_loop", CONSUMER + "an OCI loop"),
+            Map.entry("mns_loop", CONSUMER + "an MNS loop"),
+            Map.entry("spring", CONSUMER + "`@SqsListener`"),
+            Map.entry("jms", CONSUMER + "Amazon's JMS library"),
+            Map.entry("sqs_consumer", CONSUMER + "`sqs-consumer`"));
 
     private record Test(String client, String name) {}
 
@@ -79,7 +91,7 @@ final class SdkTests {
                                 : " | %s | %.2f"
                                         .formatted(describe(theirs), Starts.median(ours) / Starts.median(theirs)));
             }
-            boolean hasRatio = servers.containsKey(BASELINE) && !test.name.equals("alone");
+            boolean hasRatio = servers.containsKey(BASELINE) && SMALL.contains(test.name);
             table.append(
                     hasRatio ? " | %.2f |\n".formatted(ownCost(test, POLYQUEUE) / ownCost(test, BASELINE)) : " | |\n");
         });

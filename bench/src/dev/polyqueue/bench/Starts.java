@@ -41,6 +41,14 @@ final class Starts implements Callable<Integer> {
     private static final String IMAGE = "polyqueue-bench";
     private static final String ELASTICMQ = "ElasticMQ, until a message is accepted";
 
+    private static final List<String> ANY_AWS_ACCOUNT = List.of(
+            "AWS_ACCESS_KEY_ID=any",
+            "AWS_SECRET_ACCESS_KEY=any",
+            "AWS_REGION=us-east-1",
+            "AWS_DEFAULT_REGION=us-east-1",
+            "AWS_CONFIG_FILE=/dev/null",
+            "AWS_EC2_METADATA_DISABLED=true");
+
     private static final String TEST = """
             import boto3
 
@@ -64,13 +72,13 @@ final class Starts implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "DIRECTORY",
-            description = "Another built checkout, whose first minute and small tests are measured too")
+            description = "Another built checkout, whose first minute and tests are measured too")
     private Path baseline;
 
     @Option(
             names = "--python",
             paramLabel = "PROGRAM",
-            description = "A Python with pytest, boto3 and moto[server] (${DEFAULT-VALUE})")
+            description = "A Python with scripts/requirements.txt (${DEFAULT-VALUE})")
     private String python = "python3";
 
     @Option(
@@ -90,6 +98,7 @@ final class Starts implements Callable<Integer> {
     private enum Part {
         FIRST_MINUTE,
         SDK_TESTS,
+        CONSUMER_TESTS,
         STARTS;
 
         @Override
@@ -108,16 +117,16 @@ final class Starts implements Callable<Integer> {
         work = out.resolve("starts").toAbsolutePath();
         FileSystemUtils.deleteRecursively(work);
         Files.writeString(Files.createDirectories(work).resolve("test_one.py"), TEST);
-        if (!succeeds(List.of(python, "-c", "import pytest, boto3, moto.server"))) {
+        if (!succeeds(List.of(python, "-c", "import pytest, boto3, moto.server, celery, pycurl, mns, oci"))) {
             throw new IllegalArgumentException(
-                    python + " lacks pytest, boto3 or moto[server]. Name another with --python");
+                    python + " lacks packages from scripts/requirements.txt. Name another with --python");
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopServers));
         String markdown = "# Starts\n\n" + Benchmark.machine() + "\n";
         if (parts.contains(Part.FIRST_MINUTE)) {
             markdown += "\n" + measureFirstMinute();
         }
-        if (parts.contains(Part.SDK_TESTS)) {
+        if (parts.contains(Part.SDK_TESTS) || parts.contains(Part.CONSUMER_TESTS)) {
             markdown += "\n" + measureSdkTests();
         }
         if (parts.contains(Part.STARTS)) {
@@ -178,7 +187,7 @@ final class Starts implements Callable<Integer> {
             urls.put(name, running.url(2 + urls.size()).toString());
         }
         SdkTests results = new SdkTests();
-        for (int round = 0; round <= repetitions; round++) {
+        for (int round = 0; parts.contains(Part.SDK_TESTS) && round <= repetitions; round++) {
             SdkTests counted = round == 0 ? new SdkTests() : results;
             runBoto3(counted, SdkTests.POLYQUEUE, running.url(2).toString());
             runBoto3(counted, SdkTests.ELASTICMQ, running.url(0).toString(), "-k", "not topic");
@@ -188,6 +197,15 @@ final class Starts implements Callable<Integer> {
             }
             counted.addPytest("pytest", SdkTests.MOTO, runTests(CHECKOUT, "AWS_CONFIG_FILE=/dev/null", "test_moto.py"));
             Benchmark.log("Round %d of %d of the tests with an SDK".formatted(round, repetitions));
+        }
+        for (int round = 1; parts.contains(Part.CONSUMER_TESTS) && round <= repetitions; round++) {
+            for (String name : checkouts.keySet()) {
+                runConsumers(
+                        results, name, checkouts.get(name), "POLYQUEUE_URL=" + urls.get(name), "-ppytest_polyqueue");
+            }
+            runConsumers(results, SdkTests.ELASTICMQ, CHECKOUT, "AWS_ENDPOINT_URL=" + running.url(0), "-knot _loop");
+            runConsumers(results, SdkTests.MOTO, CHECKOUT, "AWS_ENDPOINT_URL=" + running.url(1), "-knot _loop");
+            Benchmark.log("Round %d of %d of the tests with a consumer".formatted(round, repetitions));
         }
         stopRunning();
         return results.markdown();
@@ -202,11 +220,25 @@ final class Starts implements Callable<Integer> {
         results.addPytest("pytest", server, runTests(checkout, variable, "test_plugin.py", "-ppytest_polyqueue"));
         results.addPytest("pytest", server, runTests(checkout, "BENCH_URL=" + url, "test_alone.py"));
         Path report = work.resolve("times.txt");
-        run(isolated(List.of(variable), clients(checkout).junit(JAVA, report)));
+        run(isolated(List.of(variable), clients(checkout).junit(JAVA, Path.of("java/SmallTests.java"), report)));
         results.addLines("JUnit", server, report);
         for (String shape : SdkTests.SHAPES) {
-            run(isolated(List.of(variable), clients(checkout).node(shape, report)));
+            run(isolated(List.of(variable), clients(checkout).node("small-tests.cjs", report, shape)));
         }
+        results.addLines("Node", server, report);
+    }
+
+    /** These tests mostly wait, on a server that cannot end a poll or move its clock. */
+    private void runConsumers(SdkTests results, String server, Path checkout, String variable, String pytestOption)
+            throws Exception {
+        for (String file : List.of("test_retries.py", "test_consumers.py")) {
+            results.addPytest("pytest", server, runTests(checkout, variable, file, pytestOption));
+        }
+        Path report = work.resolve("times.txt");
+        Path source = Path.of("java/consumers/ConsumerTests.java");
+        run(isolated(List.of(variable), clients(checkout).junit(JAVA, source, report)));
+        results.addLines("JUnit", server, report);
+        run(isolated(List.of(variable), clients(checkout).node("consumer-test.cjs", report)));
         results.addLines("Node", server, report);
     }
 
@@ -431,9 +463,10 @@ final class Starts implements Callable<Integer> {
     private List<String> isolated(List<String> variables, List<String> command) {
         List<String> all = new ArrayList<>(List.of("env", "--unset=CI"));
         System.getenv().keySet().stream()
-                .filter(name -> name.startsWith("POLYQUEUE_"))
+                .filter(name -> name.startsWith("POLYQUEUE_") || name.startsWith("AWS_"))
                 .forEach(name -> all.add("--unset=" + name));
         all.addAll(List.of("XDG_CACHE_HOME=" + cache(), "JAVA_HOME=" + JAVA_HOME));
+        all.addAll(ANY_AWS_ACCOUNT);
         all.addAll(variables);
         all.addAll(command);
         return all;

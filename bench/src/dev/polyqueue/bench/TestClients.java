@@ -1,56 +1,66 @@
 package dev.polyqueue.bench;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The commands that run the small tests with a checkout's clients for JUnit and Node. The tests and the SDKs are always
- * this checkout's.
+ * The commands that run tests with a checkout's clients for JUnit and Node. The tests and the SDKs are always this
+ * checkout's.
  *
  * @param libraries a directory for the jars of the JUnit tests
  */
 record TestClients(Path checkout, Path libraries) {
 
     private static final Path BENCH = Path.of("bench").toAbsolutePath();
-    private static final Path NODE_PROJECT = Path.of("clients", "node").toAbsolutePath();
-    private static final Path NODE_MODULES = NODE_PROJECT.resolve("node_modules");
 
-    /** Compiles the JUnit client, and fetches the SDKs. */
+    /** Compiles the JUnit client, and fetches the SDKs and frameworks. */
     List<List<String>> preparations() {
-        List<List<String>> commands = new ArrayList<>();
-        commands.add(List.of(
-                "mvn", "-q", "-B", "-f", checkout.resolve("clients/java").toString(), "compile"));
-        commands.add(List.of(
+        return List.of(
+                List.of(
+                        "mvn",
+                        "-q",
+                        "-B",
+                        "-f",
+                        checkout.resolve("clients/java").toString(),
+                        "compile"),
+                fetchJars("java"),
+                fetchJars("java/consumers"),
+                List.of(
+                        "npm",
+                        "install",
+                        "--no-package-lock",
+                        "--prefix",
+                        BENCH.resolve("node").toString()));
+    }
+
+    private List<String> fetchJars(String project) {
+        return List.of(
                 "mvn",
                 "-q",
                 "-B",
                 "-f",
-                BENCH.resolve("java").toString(),
+                BENCH.resolve(project).toString(),
                 "dependency:copy-dependencies",
-                "-DoutputDirectory=" + libraries));
-        if (!Files.exists(NODE_MODULES)) {
-            commands.add(List.of("npm", "ci", "--prefix", NODE_PROJECT.toString()));
-        }
-        return commands;
+                "-DoutputDirectory=" + libraries.resolve(project));
     }
 
-    List<String> junit(String java, Path report) {
+    /** @param source a file in {@code bench}, beside the {@code pom.xml} with its libraries */
+    List<String> junit(String java, Path source, Path report) {
         String classPath = "%s:%s:%s/*"
-                .formatted(checkout.resolve("clients/java/target/classes"), BENCH.resolve("queues"), libraries);
-        return List.of(
-                java, "-cp", classPath, BENCH.resolve("java/SmallTests.java").toString(), report.toString());
+                .formatted(
+                        checkout.resolve("clients/java/target/classes"),
+                        BENCH.resolve("queues"),
+                        libraries.resolve(source.getParent()));
+        return List.of(java, "-cp", classPath, BENCH.resolve(source).toString(), report.toString());
     }
 
-    List<String> node(String shape, Path report) {
-        return List.of(
-                "env",
-                "NODE_PATH=" + NODE_MODULES,
+    List<String> node(String script, Path report, String... arguments) {
+        List<String> command = List.of(
                 "node",
-                BENCH.resolve("node/small-tests.cjs").toString(),
+                BENCH.resolve("node").resolve(script).toString(),
                 checkout.resolve("clients/node").toString(),
-                report.toString(),
-                shape);
+                report.toString());
+        return Stream.concat(command.stream(), Stream.of(arguments)).toList();
     }
 }

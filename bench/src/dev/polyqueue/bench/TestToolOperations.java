@@ -85,7 +85,13 @@ record TestToolOperations(Caller c) {
                     get("getOciConfig", account + "/oci-config");
                     time("deleteAccount", "DELETE", account, "");
                 },
-                () -> time("resetAccount", "POST", "/reset", ""));
+                () -> time("resetAccount", "POST", "/reset", ""),
+                () -> {
+                    get("getAddress", "/address?sqsQueue=queue-0");
+                    time("beginTeardown", "POST", "/teardown", "");
+                    time("endTeardown", "DELETE", "/teardown", "");
+                    time("finishTest", "POST", "/finish", "");
+                });
     }
 
     private List<Runnable> files() {

@@ -1,0 +1,7 @@
+oci:
+  compartmentId: shop
+  queues:
+    - displayName: orders
+mns:
+  queues:
+    - name: orders
