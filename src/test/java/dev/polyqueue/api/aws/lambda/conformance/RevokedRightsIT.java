@@ -197,6 +197,16 @@ class RevokedRightsIT {
     }
 
     @Test
+    void aMappingKeepsWorkingThroughTheManualsKeyRotation() throws IOException {
+        String next = "{id: NEW, name: MAPPER, secret: secret}";
+        changeKeys(UNRESTRICTED + ", " + next);
+        as("NEW").updateEventSourceMapping(request -> request.uuid(mapping));
+        changeKeys(next);
+
+        assertInvokes();
+    }
+
+    @Test
     void rotatingAKeyNeitherLiftsADenyNorStopsItsRedrivePolicy() throws IOException {
         changeKeys("{id: OLD, name: MAPPER, secret: secret}");
         String source = deniedRedrive("OLD");
