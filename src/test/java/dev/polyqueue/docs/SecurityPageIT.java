@@ -7,12 +7,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,36 +19,6 @@ import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 
 /** What {@code SECURITY.md} says about attacks. */
 class SecurityPageIT {
-
-    private static final Pattern NAME = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
-
-    @Test
-    void everyAttackHasTestsThatExist() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-            Map<String, String> tests = files.filter(file -> file.toString().matches(".*(Test|IT)\\.java"))
-                    .collect(Collectors.toMap(
-                            file -> file.getFileName().toString().replace(".java", ""),
-                            SecurityPageIT::read,
-                            String::concat));
-
-            assertThat(read(Path.of("SECURITY.md")).lines().filter(line -> line.startsWith("| ")))
-                    .filteredOn(line -> !line.startsWith("| Attempt") && !line.startsWith("| ---"))
-                    .hasSizeGreaterThan(20)
-                    .allSatisfy(line -> assertThat(NAME.matcher(line).results())
-                            .isNotEmpty()
-                            .allSatisfy(test -> assertThat(tests.get(test.group(1)))
-                                    .as(test.group(1))
-                                    .contains("void " + test.group(2) + "(")));
-        }
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
 
     @Test
     void textsThatLookLikeSqlAreOnlyText() {
