@@ -23,7 +23,7 @@ public final class AdminRoutes {
 
     public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
             pathPattern(
-                    "/_polyqueue/{tool:accounts|clock|events|faults|finish|functions|report|requests|reset|teardown|triggers|warnings}/**"),
+                    "/_polyqueue/{tool:accounts|address|clock|events|faults|finish|functions|report|requests|reset|teardown|triggers|warnings}/**"),
             pathPattern("/_polyqueue/queues/*/{tool:idle|triggers}"));
 
     /** The console's pages, and the requests that they make. */

@@ -6,6 +6,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
+import dev.polyqueue.security.AdminRoutes;
 import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.mock.web.MockHttpServletRequest;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -105,6 +107,14 @@ class DocumentsTest {
                 checkExample(document, operation, response.getValue().path("content"));
             }
         }
+    }
+
+    /** Otherwise a route that is switched off names the console's setting, or none. */
+    @Test
+    void everyTestToolCountsAsOne() {
+        assertThat(Document.of(ApiDocument.TEST_TOOLS).root().get("paths").propertyNames())
+                .allMatch(path ->
+                        AdminRoutes.TEST_TOOLS.matches(new MockHttpServletRequest("GET", path.replaceAll("[{}]", ""))));
     }
 
     @ParameterizedTest
