@@ -47,6 +47,8 @@ function announceHooks(hooks, announce) {
 
 function announceJestHooks({ hooks, children }, announcers) {
   for (const hook of hooks) announceHooks([hook], announcers[hook.type]);
+  const withoutBeforeEach = children.filter(({ concurrent }) => concurrent);
+  announceHooks(withoutBeforeEach, announcers.beforeAll);
   for (const child of children.filter(({ type }) => type === 'describeBlock')) announceJestHooks(child, announcers);
 }
 

@@ -9,7 +9,7 @@ const START = `
   import scenario from './teardown.cjs';
   const polyqueue = usePolyqueue({ queues: 'queues.yaml' });`;
 const SCENARIO = `
-  const { startConsumer, haveAnOrderHandled } =
+  const { startConsumer, haveAnOrderHandled, assertPollWaitsInFull } =
     scenario(polyqueue, { describe, test, beforeAll, beforeEach, afterEach, afterAll });`;
 
 /** more has the runner's own kinds of teardown. */
@@ -22,8 +22,10 @@ const RUNNERS = {
         let stop;
         afterEach((done) => void stop().then(done, done));
         test('stops it', () => ((stop = startConsumer()), haveAnOrderHandled()));
-      });`,
-    summary: /Tests: +7 passed, 7 total/,
+        afterAll(() => {});
+      });
+      test.concurrent('a concurrent test waits in full after a suite', () => assertPollWaitsInFull(polyqueue));`,
+    summary: /Tests: +8 passed, 8 total/,
   },
   Vitest: {
     args: [VITEST, 'run'],

@@ -80,5 +80,5 @@ module.exports = (polyqueue, { describe, test, beforeAll, beforeEach, afterEach,
   });
   afterAll(() => stopLast());
 
-  return { startConsumer, haveAnOrderHandled };
+  return { startConsumer, haveAnOrderHandled, assertPollWaitsInFull };
 };
