@@ -126,6 +126,7 @@ final class ExtensionSamples {
         run(
                 TeardownSamples.StoppedAfterEach.class,
                 TeardownSamples.ClosedByJUnit.class,
+                TeardownSamples.ClosedBeforeTheReset.class,
                 TeardownSamples.StoppedAfterAll.class,
                 TeardownSamples.StoppedByALaterExtension.class,
                 TeardownSamples.StoppedBySpring.class);

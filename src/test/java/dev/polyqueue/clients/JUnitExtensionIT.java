@@ -119,6 +119,7 @@ class JUnitExtensionIT {
     void aConsumerStopsAtOnceButOtherPollsWait() {
         assertPassed("StoppedAfterEach", 3);
         assertPassed("ClosedByJUnit", 1);
+        assertPassed("ClosedBeforeTheReset", 1);
         assertPassed("StoppedAfterAll", 4);
         assertPassed("StoppedByALaterExtension", 1);
         assertPassed("StoppedBySpring", 1);

@@ -162,6 +162,9 @@ final class TeardownSamples {
         }
     }
 
+    @PolyqueueTest(queues = QUEUES, systemProperties = false, account = Account.SHARED)
+    static class ClosedBeforeTheReset extends ClosedByJUnit {}
+
     @PolyqueueTest(queues = QUEUES, systemProperties = false)
     static class StoppedAfterAll {
 

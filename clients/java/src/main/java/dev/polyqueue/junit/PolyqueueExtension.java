@@ -132,14 +132,17 @@ final class PolyqueueExtension
         invocation.proceed();
     }
 
-    /** A test's own account lasts as long as its store, because other extensions may still use it. */
+    /**
+     * The test lasts as long as its store, because other extensions may still stop a consumer or use the account. But
+     * Spring may close its context, and so delete the account, before then.
+     */
     @Override
     public void afterEach(ExtensionContext context) {
         Use use = current(context);
         if (use == null) {
             return;
         }
-        if (use.shared) {
+        if (scope(context) == AccountScope.SPRING_CONTEXT) {
             finishTest(context, use);
         } else {
             onClose(context, () -> finishTest(context, use));
