@@ -158,14 +158,15 @@ class TeardownIT {
         }
     }
 
-    @Test
-    void theNextTestsCheckWaitsForAConsumerThatPausesAfterItsEndedPoll() {
+    @ParameterizedTest
+    @ValueSource(strings = {"60s", "300ms"})
+    void theNextTestsCheckWaitsForAConsumerThatPausesAfterItsEndedPoll(String settle) {
         endAConsumersPoll();
         long start = System.nanoTime();
         tools.post("finish", "");
         tools.send(orders, "42");
 
-        Reply check = tools.get("events?queue=orders&type=sent&exactly=1&wait=60s&settle=60s");
+        Reply check = tools.get("events?queue=orders&type=sent&exactly=1&wait=60s&settle=" + settle);
 
         assertThat(check.status()).as("the consumer may have stopped instead").isEqualTo(200);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));

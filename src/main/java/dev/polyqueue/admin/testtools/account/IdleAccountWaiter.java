@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools.account;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.fault.FaultRegistry;
+import dev.polyqueue.admin.testtools.history.PollHistory;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -35,6 +36,7 @@ public final class IdleAccountWaiter {
     private final Dispatcher pushes;
     private final FaultRegistry faults;
     private final UnfinishedWork unfinished;
+    private final PollHistory polls;
     private final DatabaseBulkhead database;
 
     IdleAccountWaiter(
@@ -45,6 +47,7 @@ public final class IdleAccountWaiter {
             Dispatcher pushes,
             FaultRegistry faults,
             UnfinishedWork unfinished,
+            PollHistory polls,
             DatabaseBulkhead database) {
         this.queues = queues;
         this.messages = messages;
@@ -53,6 +56,7 @@ public final class IdleAccountWaiter {
         this.pushes = pushes;
         this.faults = faults;
         this.unfinished = unfinished;
+        this.polls = polls;
         this.database = database;
     }
 
@@ -149,6 +153,7 @@ public final class IdleAccountWaiter {
             if (!nextLook.hasPassed() && !wait.hasPassed()) {
                 return Outcome.BUSY;
             }
+            boolean awaitsConsumer = polls.awaitsConsumer(accounts); // if it has stopped, the work soon won't count
             boolean isQuiet = isLongEnough();
             // The last look comes when the quiet period ends, so that a test waits no longer than it must
             long left = since == null ? Long.MAX_VALUE : since + QUIET.toNanos() - System.nanoTime();
@@ -157,7 +162,7 @@ public final class IdleAccountWaiter {
                 return Outcome.QUIET;
             }
             long idle = System.nanoTime() - busyAt - (wait.hasPassed() ? 0 : excused);
-            return idle >= maxIdle.toNanos() ? Outcome.STALLED : Outcome.BUSY;
+            return idle >= maxIdle.toNanos() && !awaitsConsumer ? Outcome.STALLED : Outcome.BUSY;
         }
 
         private boolean isLongEnough() {

@@ -81,6 +81,12 @@ public final class PollHistory implements MessageObserver, AccountState {
         return containsAny(sinceReset.keySet(), source) || containsAny(recentlyInterrupted.keySet(), source);
     }
 
+    /** Whether a group in the accounts counts as polled only because it was {@linkplain #interrupted interrupted}. */
+    public boolean awaitsConsumer(Set<String> accounts) {
+        return recentlyInterrupted.keySet().stream()
+                .anyMatch(group -> accounts.contains(group.account) && !sinceReset.containsKey(group));
+    }
+
     /** The {@linkplain #key keys} of the account's consumer groups that a client has long-polled since the reset. */
     public Set<Object> longPolled(String account) {
         return sinceReset.entrySet().stream()
