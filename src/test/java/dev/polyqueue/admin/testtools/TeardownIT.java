@@ -144,6 +144,26 @@ class TeardownIT {
     }
 
     @Test
+    void aRunsTeardownKnowsAConsumerThatWasBetweenPollsDuringTheLastReset() {
+        endAConsumersPoll();
+        tools.post("finish", "");
+        beginTeardown();
+
+        assertThat(timeOfEmptyPoll(seconds -> poll(tools, orders, seconds).isEmpty(), LONG_POLL_SECONDS))
+                .isLessThan(Duration.ofMillis(4_900));
+    }
+
+    @Test
+    void aTestsTeardownWaitsOnAQueueThatOnlyAnEarlierTestHasLongPolled() {
+        endAConsumersPoll();
+        tools.post("finish", "");
+        tools.send(invoices, "42");
+        beginTeardown();
+
+        assertWaitsInFull(tools, orders);
+    }
+
+    @Test
     void aTriggerKeepsItsPoll() {
         try (FunctionEndpoint handler = new FunctionEndpoint()) {
             tools.post("queues/invoices/triggers", "{\"endpoint\": \"" + handler.url() + "\", \"concurrency\": 1}");

@@ -64,7 +64,10 @@ public final class TeardownRegistry implements ServerState {
     /** Begins the accounts' teardown. One that has begun goes on, because its own polls must not become consumers'. */
     public void begin(Set<String> accounts) {
         for (String account : accounts) {
-            teardowns.putIfAbsent(account, new Teardown(now(), longPolls(account::equals), polls.longPolled(account)));
+            // A class's or a run's teardown follows a reset, which may have come between two of its consumer's polls
+            boolean followsReset = history.sinceReset(Set.of(account)).isEmpty();
+            teardowns.putIfAbsent(
+                    account, new Teardown(now(), longPolls(account::equals), polls.longPolled(account, followsReset)));
         }
         nextSweep.setNoLaterThan(now() + SWEEP_MILLIS);
     }

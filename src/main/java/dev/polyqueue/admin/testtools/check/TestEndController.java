@@ -61,7 +61,7 @@ class TestEndController {
     /**
      * Lets consumers stop promptly. Call this before you stop a consumer. The account's waiting long polls on this
      * server return empty after 100 ms. A later one returns empty once no message has been on its way to it for 200 ms,
-     * or for 5 seconds if its queue was not long-polled since the last reset. These polls are not listed among the
+     * or for 5 seconds if its queue was not long-polled during the test. These polls are not listed among the
      * requests, and triggers are not affected.
      *
      * <p>The teardown lasts until you finish the test, reset or delete the account, or call {@code endTeardown}, but at

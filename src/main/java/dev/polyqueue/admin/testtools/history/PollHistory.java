@@ -9,7 +9,6 @@ import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -36,12 +35,12 @@ public final class PollHistory implements MessageObserver, AccountState {
         }
     }
 
-    /** Says for each group whether a client's poll was a long one. */
+    /** Says for each group whether a client's poll was a long one, as does the next map. */
     private final Map<Group, Boolean> sinceReset =
             bounded().<Group, Boolean>build().asMap();
 
-    private final Set<Group> everByClients =
-            Collections.newSetFromMap(bounded().<Group, Boolean>build().asMap());
+    private final Map<Group, Boolean> everByClients =
+            bounded().<Group, Boolean>build().asMap();
     private final Map<Group, Boolean> recentlyInterrupted =
             bounded().expireAfterWrite(MAX_PAUSE).<Group, Boolean>build().asMap();
     private final Supplier<ReceiverRegistry> receivers;
@@ -60,11 +59,15 @@ public final class PollHistory implements MessageObserver, AccountState {
         Group group = new Group(request.queue(), request.consumerGroup());
         boolean byClient = !request.caller().isInternal();
         boolean isLong = byClient && request.waitMillis() > 0;
-        if (Boolean.FALSE.equals(sinceReset.putIfAbsent(group, isLong)) && isLong) {
-            sinceReset.put(group, true);
-        }
+        note(sinceReset, group, isLong);
         if (byClient) {
-            everByClients.add(group);
+            note(everByClients, group, isLong);
+        }
+    }
+
+    private static void note(Map<Group, Boolean> polled, Group group, boolean isLong) {
+        if (Boolean.FALSE.equals(polled.putIfAbsent(group, isLong)) && isLong) {
+            polled.put(group, true);
         }
     }
 
@@ -87,12 +90,14 @@ public final class PollHistory implements MessageObserver, AccountState {
                 .anyMatch(group -> accounts.contains(group.account) && !sinceReset.containsKey(group));
     }
 
-    /** The {@linkplain #key keys} of the account's consumer groups that a client has long-polled since the reset. */
-    public Set<Object> longPolled(String account) {
-        return sinceReset.entrySet().stream()
-                .filter(entry -> entry.getValue() && entry.getKey().account.equals(account))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+    /** The {@linkplain #key keys} of the account's consumer groups that a client has long-polled. */
+    public Set<Object> longPolled(String account, boolean evenBeforeReset) {
+        return (evenBeforeReset ? everByClients : sinceReset)
+                .entrySet().stream()
+                        .filter(entry ->
+                                entry.getValue() && entry.getKey().account.equals(account))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
     }
 
     /** Is equal for the polls of one consumer group. */
@@ -102,7 +107,7 @@ public final class PollHistory implements MessageObserver, AccountState {
 
     /** Whether a client has polled any of the source's consumer groups, even before a reset. */
     public boolean hasEverBeenPolledByClient(InQueue source) {
-        return containsAny(everByClients, source);
+        return containsAny(everByClients.keySet(), source);
     }
 
     private static boolean containsAny(Set<Group> groups, InQueue source) {
