@@ -1111,7 +1111,7 @@ paths:
       - Accounts
       summary: Lets consumers stop promptly
       description: |-
-        Call this before you stop a consumer. The account's waiting long polls on this server return empty after 100 ms. A later one returns empty once no message has been on its way to it for 200 ms, or for 5 seconds if its queue was not long-polled since the last reset. These polls are not listed among the requests, and triggers are not affected.
+        Call this before you stop a consumer. The account's waiting long polls on this server return empty after 100 ms. A later one returns empty once no message has been on its way to it for 200 ms, or for 5 seconds if its queue was not long-polled during the test. These polls are not listed among the requests, and triggers are not affected.
 
         The teardown lasts until you finish the test, reset or delete the account, or call `endTeardown`, but at most five minutes.
       operationId: beginTeardown
