@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -65,15 +66,36 @@ final class FaultyDeliveryStore implements DeliveryStore {
             ConsumerGroup consumerGroup,
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
-        if (queue.isFifo()
-                || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()
-                || queue.pausedUntil(consumerGroup) > clocks.now(queue.account())) {
-            return store.claim(queue, consumerGroup, request, onCommit);
+        if (mayMeetFault(queue, consumerGroup)) {
+            ClaimRequest wanted = request.get();
+            return wanted == null
+                    ? CompletableFuture.completedFuture(ClaimResult.empty(null))
+                    : claim(wanted, onCommit);
         }
-        ClaimRequest wanted = request.get();
-        if (wanted == null) {
-            return CompletableFuture.completedFuture(ClaimResult.empty(null));
-        }
+        // A test may inject a fault and send a message while this claim waits for its turn
+        AtomicReference<@Nullable ClaimRequest> diverted = new AtomicReference<>();
+        Supplier<@Nullable ClaimRequest> unlessDiverted = () -> {
+            ClaimRequest wanted = request.get();
+            diverted.set(mayMeetFault(queue, consumerGroup) ? wanted : null);
+            return diverted.get() == null ? wanted : null;
+        };
+        return store.claim(queue, consumerGroup, unlessDiverted, result -> {
+                    if (diverted.get() == null) {
+                        onCommit.accept(result);
+                    }
+                })
+                .thenCompose(result -> diverted.get() instanceof ClaimRequest wanted
+                        ? claim(wanted, onCommit)
+                        : CompletableFuture.completedFuture(result));
+    }
+
+    private boolean mayMeetFault(Queue queue, ConsumerGroup consumerGroup) {
+        return !queue.isFifo()
+                && (!duplicates.isEmpty() || !late.isEmpty() || faults.mayHitMessages())
+                && queue.pausedUntil(consumerGroup) <= clocks.now(queue.account());
+    }
+
+    private CompletableFuture<ClaimResult> claim(ClaimRequest wanted, Consumer<ClaimResult> onCommit) {
         return claim(wanted).thenApply(deliveriesByReceiver -> {
             ClaimResult result = ClaimResult.of(deliveriesByReceiver);
             onCommit.accept(result);
